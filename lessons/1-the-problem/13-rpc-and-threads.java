@@ -838,6 +838,11 @@ try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
 // | sync | makes everything written so far durable (on Linux: `fsync`); before it, a crash may lose it |
 // | thread | one sequence of execution within a program; it has its own stack and shares memory with the other threads |
 // | race | a race condition: two threads or nodes act at the same time, and the result depends on which is first |
+// | at least once | no request or message is left out, but after a retry or a crash some are processed again |
+// | at most once | no request or message is processed twice, but after a loss or a crash some are left out |
+// | exactly once | a request takes effect once, however often it is sent: the client retries until it gets a reply, and the service recognizes duplicates |
+// | idempotency key | a number on a request by which a server recognizes a repeated one; it makes any request safe to repeat |
+// | acknowledgement | the receiver's confirmation that it has something; how much this promises depends on the service |
 //
 // ### Further
 //

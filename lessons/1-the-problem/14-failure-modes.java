@@ -1167,6 +1167,7 @@ alarms
 // | amnesia | a process comes back from a crash without the data that it had promised to keep |
 // | replica | one of several nodes that keep copies of the same data |
 // | safety, liveness | something bad never happens; something good eventually happens |
+// | majority | more than half of all members, whether or not they can be reached |
 //
 // ### Further
 //

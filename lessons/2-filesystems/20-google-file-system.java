@@ -1306,6 +1306,8 @@ real.stop();
 // | padding | filler that takes up the rest of a chunk when the next record does not fit |
 // | chunk version number | a number that the master increments with each new lease on a chunk, so that it can recognize stale replicas |
 // | operation log | the GFS master's record on disk of changes to its metadata, which it replays after a crash |
+// | master | the single node that coordinates the others: it hands out the tasks of a job, or keeps track of the chunks of files |
+// | metadata | what a file system knows about files, such as names and locations, but not what is in them |
 //
 // ### Further
 //

@@ -938,6 +938,7 @@ reveal(killed, longer < 10 ? "less than 10 %" : longer < 30 ? "about 11 %" : lon
 // | combiner | a function that merges values of one key before a machine sends them |
 // | straggler | a machine that works, but far more slowly than the others |
 // | backup task | a task in progress that is also given to a second machine |
+// | batch processing | processing a finite, collected set of data in one run, instead of each record as it arrives |
 //
 // ### Further
 //

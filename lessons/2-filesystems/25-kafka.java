@@ -734,8 +734,8 @@ real.stop();
 // | broker | a server that keeps messages for the consumers that will read them |
 // | log partition | one of the logs into which the messages of a topic are divided; not a partition of the network |
 // | consumer group | consumers that share the partitions of a log: each partition belongs to one of them at a time |
-// | at least once | no message is left out, but after a crash some are processed again |
-// | at most once | no message is processed twice, but after a crash some are left out |
+// | at least once | no request or message is left out, but after a retry or a crash some are processed again |
+// | at most once | no request or message is processed twice, but after a loss or a crash some are left out |
 //
 // ### Further
 //

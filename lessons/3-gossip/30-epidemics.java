@@ -1111,6 +1111,9 @@ trio.touch().hide("Round").between(ms(0), ms(1_500))
 // | Merkle tree | a tree of hashes over data, each computed from those below it, with which two copies find where they differ |
 // | death certificate | an item that says that a key was deleted, and is newer than the value it had |
 // | push-sum | gossip by which all nodes learn an average or a sum: each keeps giving away half of its sum and half of its weight |
+// | anti-entropy | two nodes regularly compare what they have, and each sends what the other lacks |
+// | digest | a summary of what a node has |
+// | eventual consistency | once updates stop, all replicas eventually return the same, up-to-date value; there is no limit on how long that takes |
 //
 // ### Further
 //

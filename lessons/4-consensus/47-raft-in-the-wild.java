@@ -980,7 +980,7 @@ MicroRaft.tried(() -> {
 //
 // | word | meaning |
 // |---|---|
-// | split brain | two parts of a system cannot reach each other, and each believes that it is the only one left |
+// | split brain | two servers, or two parts of a system, each act as if they alone were in charge |
 // | check quorum | a leader that has not heard from a majority for a while steps down, and a server that hears from a leader votes for no other |
 // | linearizable read | a read that seems to take effect at one moment between its request and its reply |
 // | failure domain | the parts of a system that a single fault can take out together, such as a rack or a data centre |

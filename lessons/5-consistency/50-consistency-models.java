@@ -985,6 +985,7 @@ tested
 // | sequential | all clients see one order of operations, and each client's own operations appear in it in the order in which they were issued |
 // | causal, PRAM | each client may see its own order of the writes; PRAM: it preserves the order of each client's writes; causal: it also puts a write after everything that its writer had written or read, and whatever causally precedes those |
 // | session guarantee | what a single client can rely on, such as reads that never go back in time, or seeing its own writes |
+// | sticky | of a client: it always asks the same server |
 //
 // ### Further
 //

@@ -959,6 +959,7 @@ tested
 // | read skew | a transaction sees one key from before another transaction's commit, and another key from after it |
 // | write skew | two concurrent transactions write different keys, and each has read the key that the other writes: a cycle of two anti-dependencies |
 // | phantom | a row whose insertion, change or deletion alters the result of another transaction's search |
+// | two-phase locking | a transaction locks each key before it uses it, and takes no more locks once it has released one; in the usual variant, it holds all its locks until it commits or aborts |
 //
 // ### Further
 //

@@ -892,6 +892,8 @@ real.stop();
 // | semi-synchronous replication | the primary acknowledges a write once at least one backup has it, without waiting for the others |
 // | fencing | making a server harmless before another server takes over its work, whether it is dead or not |
 // | flapping | replacing the leader again and again, because slow leaders are mistaken for dead ones |
+// | epoch (of a primary) | a number that grows with each failover, so that servers can tell the current primary from an earlier one |
+// | split brain | two servers, or two parts of a system, each act as if they alone were in charge |
 //
 // ### Further
 //
