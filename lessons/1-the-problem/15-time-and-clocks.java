@@ -246,7 +246,7 @@ class Scripted extends Node<Object> {
         for (NodeId peer : peers()) if (msg instanceof Step step && step.to().equals(peer.name())) send(peer, new Message(stamp));
     }
     static SpaceTime draw(Supplier<Scripted> process) {
-        return cluster(3, process).names("A", "B", "C").latency(constant(ms(10))).run().spaceTime().simple().withoutFields()
+        return cluster(3, process).names("A", "B", "C").latency(constant(ms(10))).run().spaceTime().withoutFields()
                 .withArguments().toScale().saying(text -> text.replaceAll("Message\\((?:stamp=)?(.*)\\)", "stamp $1"))
                 .title("Eight events and their timestamps").subtitle("each label gives an event's name and stamp; squares are local steps");
     }
@@ -255,7 +255,7 @@ class Scripted extends Node<Object> {
     }
 }
 SpaceTime eightEvents(Supplier<LogicalClock> clock) {
-    var picture = Scripted.draw(() -> new Scripted(clock.get()));
+    var picture = Scripted.draw(() -> new Scripted(clock.get())).simple();
     long[] stamps = Scripted.stamps(picture).stream().mapToLong(label -> Long.parseLong(label.split(": ")[1])).toArray();
     long b4 = stamps[5], c2 = stamps[7];
     return c2 > b4 ? picture : picture.title("A message is sent with stamp " + b4 + ", and received with stamp " + c2);
