@@ -1,7 +1,7 @@
 // Reading the site: navigation, search, phones, themes and print. With COURSE_EVERY_LESSON=1, the phone test visits every lesson.
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, expectAccessible, isFull, root } from '../fixtures.mjs';
+import { expect, expectAccessible, expectSeen, isFull, root } from '../fixtures.mjs';
 import { pageOf, test } from './changing-site.mjs';
 import { FIRST_PAGE, expectKernel } from './lesson-page.mjs';
 
@@ -54,6 +54,20 @@ test.describe('on a phone', () => {
       await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(320);
     });
   }
+
+  test('lesson 15’s pictures show what their titles say', async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 800 });
+    await page.goto('notebooks/1-the-problem/15-time-and-clocks.html');
+    await page.mouse.move(1, 1);
+    await expect(page.locator('html')).not.toHaveClass(/unread/);
+    const [events, vectors] = ['#13 comes', 'A vector counts'].map((hasText) => page.locator('.ds-trace', { hasText }));
+    await events.getByRole('slider').scrollIntoViewIfNeeded();
+    for (const hasText of [/^#13$/, /^#24$/]) await expectSeen(events.locator('text.flagname', { hasText }));
+    await vectors.getByRole('slider').scrollIntoViewIfNeeded();
+    await expect(vectors.locator('.e.f'), 'c2 is in the future').toHaveCount(1);
+    await expect(vectors.locator('.m.p'), 'the message from a1 is in the past').toHaveCount(1);
+    await expectSeen(vectors.getByText('causal past'));
+  });
 
   test('the contents open and lead to a section, which is then marked', async ({ page }) => {
     await page.goto(FIRST_PAGE);
