@@ -10,9 +10,9 @@ export function taskOf({ title, task, calls }, isRoomy) {
   return [element('h2', {}, title), element('p', {}, ...withCode(task)), calls.length ? news : ''];
 }
 
-/** Below "Going further", sections have h3 headings. In the core, those of an exercise's stages do. */
+/** Below "Going further", sections have h3 headings. In the core, exercises and their stages do. */
 const startsSection = block => block.matches('.prose:has(> h2), .further > .prose:has(> h3)')
-  || block.matches('.prose:has(> h3)') && /^(Your turn|Stages? \d)/.test(block.textContent);
+  || block.matches('.prose:has(> h3)') && /^(Your turn|Exercise\b|Stages? \d)/.test(block.textContent);
 
 /** The blocks that lead up to a cell: its section, or what follows the first heading after one of the `bounds`. */
 function blocksBefore(cell, bounds) {
@@ -48,4 +48,11 @@ function copyOf(block, cells) {
 export function statementOf({ cell, check, checks }, exercises) {
   const bounds = exercises.flatMap(one => [one.cell, ...one.checks]);
   return [check, cell, ...checks.slice(1)].flatMap(end => blocksBefore(end, bounds)).map(block => copyOf(block, cell.runner.cells));
+}
+
+/** An incident's goal would spoil the diagnosis, so the page does not have it. distsys.incident.Starter puts it above the class. */
+export function goalIn(source) {
+  const goal = /^\/\/ Goal: (.*(?:\n\/\/ .+)*)/m.exec(source)?.[1].replaceAll('\n//', '');
+  return !goal ? [] : [element('h2', {}, 'The goal'), ...goal.split(/ (?=With no operator)/).map(text => element('p', {}, text)),
+    element('p', {}, ...withCode('Edit the methods until they meet this goal, and leave `record()` as it is.'))];
 }

@@ -2,11 +2,14 @@
 import { excerptOf, light, marksOf } from './exercise-lights.js';
 import { isSolved } from './exercise-links.js';
 import { RunPanel } from './exercise-run.js';
-import { stageAt, statementOf, taskOf, withCode } from './exercise-task.js';
+import { goalIn, stageAt, statementOf, taskOf, withCode } from './exercise-task.js';
 import { counted } from './notice.js';
 import { element } from './outputs.js';
 import { progress } from './record.js';
+import { remembered } from './remembered.js';
 import settings from './settings.js';
+import { working } from './standing.js';
+import { goToVersion, versionAbove } from './versions.js';
 
 const address = path => new URL(path, import.meta.url), json = async path => (await fetch(address(path))).json();
 /** What distsys.judge.grade.Stages prints, and the paths of the site's worked solutions. */
@@ -41,6 +44,8 @@ export class Screen {
   result = null;
   row = null;
   checked = null;
+  /** The words of the verdict that is shown. */
+  said = null;
   /** The code that Restore or a solution has replaced. */
   replaced = null;
   isBusy = false;
@@ -48,6 +53,7 @@ export class Screen {
   stageList = Object.assign(part('ol', 'stages'), { ariaLabel: 'Stages' });
   partList = part('ol', 'parts');
   task = part('div', 'brief');
+  goal = part('div', 'brief ex-goal');
   hints = Object.assign(part('div', 'hints'), { role: 'status', tabIndex: -1 });
   status = Object.assign(part('span', 'status'), { role: 'status' });
   verdict = Object.assign(part('div', 'verdict'), { role: 'status', tabIndex: 0 });
@@ -59,6 +65,7 @@ export class Screen {
   placeholder = element('div', {});
   checkButton = button('', () => this.isBusy ? this.cell.stop() : this.check(), 'primary ex-check');
   restoreButton = button('', () => this.restore(), 'quiet');
+  versionButton = button('See your earlier code', () => goToVersion(versionAbove(this.cell.place)), 'quiet');
   solutionButton = button('Show a solution', () => this.offerSolution());
 
   /** `exercise` is one of `links.all`: see exercise-links.js. */
@@ -72,8 +79,10 @@ export class Screen {
       : part('div', 'statement', ...statement);
     fullText.ontoggle = () => fullText.open && fullText.scrollIntoView();
     this.element = part('div', 'screen',
-      part('div', 'top', button(`← Lesson ${LESSON.name.split('-')[0]}`, () => links.leave(), 'quiet'), this.heading, this.partList),
-      Object.assign(region('task', 'Task', ...this.isStaged ? [this.stageList, this.task] : [], fullText), { tabIndex: 0 }), this.hints,
+      part('div', 'top', button(`← Lesson ${LESSON.name.split('-')[0]}`, () => links.leave(), 'quiet'), this.heading,
+        this.versionButton, this.partList),
+      Object.assign(region('task', 'Task', ...this.isStaged ? [this.stageList, this.task] : [], this.goal, fullText), { tabIndex: 0 }),
+      this.hints,
       region('code', 'Your code', part('div', 'bar', element('h2', {}, exercise.className), this.status, this.restoreButton,
         button('Edit', () => this.edit(), 'quiet ex-edit')), this.excerpt, this.key),
       part('div', 'actions', this.checkButton, part('div', 'help', button('Hint', () => this.hint()), this.solutionButton)),
@@ -128,9 +137,12 @@ export class Screen {
     for (const type of ['focus', 'distsys-progress']) addEventListener(type, () => this.readProgress(), this.listeners);
     this.cell.onChange = () => this.onEdit();
     this.cell.check = this.exercise.check;
+    if (this.cell.place.dataset.role === 'repair') this.showGoal();
     if (this.following && this.stage === this.checkedStage) this.advance(this.following);
     this.choose(this.stage ?? this.stages.find(stage => !this.isDone(stage)) ?? this.stages.at(-1));
     if (this.saved.of && this.stages.every(stage => this.isDone(stage)) && this.checked === null) this.showSolvedEarlier();
+    else if (this.checked === null) this.showLastCheck();
+    working(LESSON.name, { anchor: this.exercise.hash.slice(1), heading: this.title });
     this.showLines();
     (editor.element.contains(this.before.focus) && !NARROW.matches ? editor.view : this.heading).focus();
     runner.runAhead([this.exercise.check]);
@@ -141,6 +153,7 @@ export class Screen {
     const { editor } = this.cell, { focus, title } = this.before;
     if (this.isBusy) this.cell.stop();
     this.listeners.abort();
+    working(LESSON.name, null);
     this.cell.onChange = this.replaced = null;
     this.closeSolution();
     light(editor.view, []);
@@ -189,6 +202,15 @@ export class Screen {
     this.update();
   }
 
+  /** The goal replaces the lesson's words on how to get it. If the learner has deleted its comment, the shift's verdict still has it. */
+  showGoal() {
+    const goal = goalIn(document.querySelector('[data-starter]')?.dataset.starter ?? this.cell.source);
+    this.goal.replaceChildren(...goal);
+    for (const one of this.element.querySelectorAll('.ex-statement :is(h2, p)')) {
+      one.hidden = goal.length > 0 && (one.matches('h2') || one.textContent.includes('Submit your diagnosis first'));
+    }
+  }
+
   /** Brings the lists and buttons up to date. */
   update() {
     const parts = this.links.partsOf(this.cell), { restorable } = this;
@@ -203,12 +225,14 @@ export class Screen {
     this.checkButton.textContent = this.isBusy ? 'Stop' : this.isStaged ? `Check stage ${this.numberOf(this.stage)}` : 'Check';
     this.restoreButton.hidden = this.replaced === null && (!restorable || restorable.source.trim() === this.cell.source.trim());
     this.restoreButton.textContent = this.replaced === null ? `Restore ${restorable?.label ?? ''}` : 'Undo';
+    this.versionButton.hidden = !versionAbove(this.cell.place);
     this.solutionButton.hidden = !this.hasSolution;
     this.element.classList.toggle('ex-stale', this.isStale);
     this.element.classList.toggle('ex-busy', this.isBusy);
   }
 
   say(state, label, headline, ...paragraphs) {
+    this.said = { state, label, headline, paragraphs };
     this.verdict.dataset.state = state;
     this.verdict.replaceChildren(part('p', 'label', `${SIGNS[state] ?? ''} ${label}`), part('p', 'headline', ...withCode(headline)),
       ...paragraphs.filter(Boolean).map(text => element('p', {}, ...withCode(text))));
@@ -244,6 +268,7 @@ export class Screen {
     else if (cell.isStopped) this.say('new', 'Stopped', 'The check was stopped.');
     else if (error) this.showError(error);
     else this.say('failed', 'Not checked', problem.message);
+    if (result) remembered(`check ${this.exercise.id}`, { ...this.said, stage: stage.id, checked: this.checked });
     this.status.textContent = this.isStale ? 'Changed since the check' : '';
     cell.status.textContent = result ? `${this.title}. ${result.label}` : cell.isStopped ? 'Stopped.' : 'Failed.';
     cell.lesson.markStale();
@@ -295,6 +320,16 @@ export class Screen {
     this.choose(stage);
     this.onward.replaceChildren();
     this.stageList.querySelector('[aria-current]').focus();
+  }
+
+  /** Only the words of an earlier visit's verdict: its run would need the learner's code, which never runs unasked. */
+  showLastCheck() {
+    const last = remembered(`check ${this.exercise.id}`), stage = this.stages.find(one => one.id === last?.stage);
+    if (!stage || this.cell.source === this.cell.original) return;
+    const hasFailed = last.state === 'failed';
+    this.checked = last.checked;
+    this.say(last.state, `Your last check · ${last.label}`, last.headline, ...last.paragraphs, hasFailed && 'Check again for the details.');
+    this.choose(hasFailed && !this.isStale ? stage : this.stage);
   }
 
   showSolvedEarlier() {
@@ -427,10 +462,12 @@ export class Screen {
 
   /** Undo does not survive a reload, so the `replaced` code is also saved as another version. */
   replaceCode(source, replaced) {
-    if (![null, this.cell.original, source].includes(replaced)) this.cell.lesson.keepVersion(this.cell.id);
+    const keeps = ![null, this.cell.original, source].includes(replaced);
+    if (keeps) this.cell.lesson.keepVersion(this.cell.id);
     this.cell.edited(source);
     this.cell.editor.show(source);
     this.replaced = replaced;
+    if (keeps) this.status.textContent = 'Your earlier code is saved.';
     this.update();
     (this.restoreButton.hidden ? this.checkButton : this.restoreButton).focus();
   }

@@ -1,5 +1,5 @@
 // An exercise's screen, with a scripted grader. cells.spec.mjs has the real one, with runs and highlighted lines.
-import { expect, expectAccessible } from '../fixtures.mjs';
+import { expect, expectAccessible, expectSeen } from '../fixtures.mjs';
 import { press } from '../touching.mjs';
 import { original, test } from './changing-site.mjs';
 import { FIRST_LESSON, FIRST_PAGE, cellOf, expectKernel, leaveExercise, verdictOf, write } from './lesson-page.mjs';
@@ -77,27 +77,44 @@ test('each failure has its run and hints, and neither Restore nor a solution los
   server.publish('run/solutions/index.json', '["00-lossless/answer.java"]');
   await page.goto(SCREEN);
   await write(page, 'class Careful { int right; }');
+  await page.keyboard.press('F1');
+  await expectSeen(page.getByRole('tooltip'));
+  await expectSeen(page.locator('.ex-code .reference'));
   await press(page, 'Check stage 1');
   await expect(verdictOf(page)).toContainText('Passed');
+  await expectSeen(verdictOf(page));
   await expect(page.locator('.ex-stages').getByLabel('passed')).toHaveCount(1);
 
   await write(page, `class Careful { } // ${MARKUP}`);
   await press(page, 'Hint');
   await expect(verdictOf(page), 'a hint first checks changed code').toContainText(MARKUP);
-  await expect(page.locator('.ex-hints')).toContainText('Think about safety.');
+  await expectSeen(page.locator('.ex-hints').getByText('Think about safety.'));
   await press(page, /liveness/);
   await expect(verdictOf(page)).toContainText('No liveness');
+  await expectSeen(verdictOf(page));
   await expect(page.locator('.ex-view')).toHaveText('The run of liveness');
   await expect(page.locator('.ex-hints')).toBeEmpty();
   await press(page, 'Hint');
-  await expect(page.locator('.ex-hints')).toContainText('Think about liveness.');
+  await expectSeen(page.locator('.ex-hints').getByText('Think about liveness.'));
+
+  await page.locator('.ex-view').evaluate((view, text) => {
+    const source = { text, at: 0, file: { text, lines: [], methods: [] } };
+    const notes = [{ kind: 'returned', text: `[${'Version,'.repeat(30)}last]` }];
+    view.dispatchEvent(new CustomEvent('ds-lines', { detail: { lines: [{ source, notes }] } }));
+  }, 'class Careful { }');
+  await editorOf(page).getByRole('button', { name: /… more/ }).press('Enter');
+  await expectSeen(editorOf(page).getByText('last]'));
+  await expectSeen(editorOf(page).locator('.cm-line'));
   await expectAccessible(page.locator('.ex-screen'));
 
   await press(page, 'Restore stage 1');
   await expect(editorOf(page)).toContainText('int right;');
-  await expect(page.getByText('This page has 1 other version')).toBeVisible();
+  await expectSeen(page.getByText('Your earlier code is saved.'));
   await press(page, 'Undo');
   await press(page, 'Show a solution');
+  await expectSeen(page.locator('.ex-solution .cm-line', { hasText: 'int worked;' }));
+  await expect(page.locator('.cm-deletedChunk'), 'the comparison comes second').toHaveCount(0);
+  await page.getByLabel('Compare with my code').check();
   await expect(page.locator('.cm-deletedChunk')).toContainText(MARKUP);
   await expect(editorOf(page)).toContainText(MARKUP);
   await page.emulateMedia({ colorScheme: 'dark' });
@@ -108,11 +125,13 @@ test('each failure has its run and hints, and neither Restore nor a solution los
   await page.reload();
   await expect(editorOf(page)).toContainText('int worked;');
   await expect(page.getByRole('button', { name: 'Check stage 2' })).toBeVisible();
-  await press(page, 'Show me');
+  await expect(page.locator('.distsys-notice')).toHaveCount(0);
+  await press(page, 'See your earlier code');
+  await expectSeen(page.locator('.version:focus'));
   await expect(page.locator('.version:focus')).toContainText(MARKUP);
 });
 
-test('after a stage, the learner reads on, and continues with the next one', async ({ page, server }) => {
+test('after a stage, the learner reads on, continues with the next one, and comes back to it later', async ({ page, server }) => {
   const { stages } = JSON.parse(original('run/stages.json'))['13-once'];
   server.publish('run/worker.js', `(${scriptedGrader})('${stages[1].id}');`);
   await page.goto('notebooks/1-the-problem/13-rpc-and-threads.html#exercise-13-once');
@@ -122,6 +141,18 @@ test('after a stage, the learner reads on, and continues with the next one', asy
   await expect(page.locator('.cell:has(.best) + *').first()).toBeFocused();
   await page.getByRole('link', { name: 'Continue the exercise' }).first().press('Enter');
   await expect(page.getByRole('button', { name: 'Check stage 2' })).toBeVisible();
+
+  await write(page, 'class MyStub { } // half done');
+  await press(page, 'Check stage 2');
+  await expect(verdictOf(page)).toContainText('Not yet');
+  await expectSaved(page, '// half done', '1-the-problem/13-rpc-and-threads.ipynb');
+  await page.goto('./');
+  await page.getByText('Continue where you left off').click();
+  await expect(verdictOf(page)).toContainText(/Your last check · Not yet.*half done/);
+  await expectSeen(verdictOf(page));
+  await expectSeen(page.locator('.ex-check', { hasText: 'Check stage 2' }));
+  await leaveExercise(page);
+  await expect(page.locator('.best + .outputs').first(), 'the report on the empty exercise').toBeHidden();
 });
 
 test('if the screen cannot be loaded, the report appears in the lesson', async ({ page, server }) => {
