@@ -34,8 +34,9 @@ import org.junit.jupiter.api.Order;
                 + "always be right: each false alarm that it avoids costs time to notice a crash.",
         visible = @Runs(seeds = 30, length = 6, nodes = 2), submission = @Runs(seeds = 100, length = 12, nodes = 2))
 @Stage(id = "silence", title = "Notice silence", in = DetectorStages.class, seeds = 2,
-        checks = {"noticesCrash", "tenGaps", "takenBack", "steady"},
+        checks = {"noticesCrash", "tenGaps", "takenBack", "steady", "recordsGaps"},
         rules = {
+                @Rule(value = "The gap is recorded, although a fixed timeout does not use it", mutant = "UnusedZeroGaps"),
                 @Rule(value = "A gap is the time since the previous heartbeat", mutant = "ZeroGaps"),
                 @Rule(value = "The first heartbeat ends no gap", mutant = "GapBeforeFirst"),
                 @Rule(value = "Every heartbeat updates last", mutant = "Deaf"),

@@ -170,4 +170,23 @@ final class DetectorStages {
     void ignoresOutlier(Trials<Detector> trials) {
         trials.each(trial -> watch(trial, 100, 12, 600, new Fault.Pause(Duration.ofMillis(150), Duration.ofMillis(1_100), 1)));
     }
+
+    /** A fixed timeout never looks at the gaps, so without this check, wrong ones would show only after the next stage's correct edit. */
+    @Property(kind = Kind.SAFETY, points = 0, hints = {
+            "Look at what each call of `heartbeat` adds to `gaps`.",
+            "A gap is the time between this heartbeat and the previous one.",
+            "In `heartbeat`, add `now.steady() - last` first, and only then update `last`."})
+    @DisplayName("The recorded gaps are the times between heartbeats")
+    void recordsGaps(Trials<Detector> trials) {
+        trials.each(trial -> {
+            Detector detector = trial.make(BUDGET);
+            for (long time : List.of(1_000, 1_100, 1_220)) detector.heartbeat(at(time));
+            long last = trial.lastCall();
+            String gaps = trial.field("gaps");
+            // Other designs may keep other units, or an array with unused places.
+            if (!gaps.matches("\\[((0|-\\d+|1[012][02]0)(, |])){2,3}")) return;
+            throw broken("The gaps are wrong.", "Heartbeats arrived at 1,000, 1,100 and 1,220 ms.").expected("[100, 120]", gaps)
+                    .becauseOfCall(last, "This heartbeat came 120 ms after the previous one.");
+        });
+    }
 }

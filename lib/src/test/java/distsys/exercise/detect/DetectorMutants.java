@@ -5,7 +5,9 @@ import distsys.algo.detect.Detector;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.TreeSet;
 
 /** Wrong failure detectors. */
@@ -536,6 +538,22 @@ final class DetectorMutants {
 
         @Override long timeout() {
             return 500;
+        }
+    }
+
+    static final class UnusedZeroGaps implements Detector {
+        final List<Long> gaps = new ArrayList<>();
+        long last;
+
+        UnusedZeroGaps(double budget) {}
+
+        @Override public void heartbeat(Clocks now) {
+            last = now.steady();
+            gaps.add(now.steady() - last);
+        }
+
+        @Override public boolean suspects(Clocks now) {
+            return gaps.size() > 10 && now.steady() - last > 300;
         }
     }
 }

@@ -64,6 +64,19 @@ class StageVerdictsTest {
         assertTrue(hints.size() >= 3 && hints.getLast().contains(hint), hints::toString);
     }
 
+    @Test void aRuleOfAnEarlierStageIsNamedIfOnlyTheWholeCheckFindsItBroken() {
+        Exercise exercise = Exercises.named("46-raft-log");
+        Answer answer = Answer.of(exercise, null, Progress.nowhere());
+        Stage earlier = answer.stages.getFirst();
+        var violated = new Judgement.Violated(Violation.broken("Wrong.", "It broke."));
+        Row row = new Row(new Judgement(Grader.method(exercise, earlier.checks()[0]), violated, null).finding(), exercise.visible(), "",
+                List.of());
+        for (int stage : List.of(0, answer.lastStage())) {
+            String detail = new Attempt(answer, stage, stage, List.of(row), row, null, List.of(), "", false).detail();
+            assertEquals(stage > 0, detail.contains("a rule from stage 1"), detail);
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"00, BacksOff", "41, Leisurely", "41, PreparesAgain", "50c, Durable", "50c, Patient", "50c, Reluctant"})
     void unusualCorrectAnswersPassEveryStage(String lesson, String name) throws Exception {

@@ -29,6 +29,10 @@ class StagesTest {
     /** A topic's exercises, separated by commas; all exercises if it is empty. */
     private static final String CHOSEN = System.getProperty("distsys.exercises", "");
 
+    /** Electives whose stages do not list their rules. */
+    private static final List<String> WITHOUT_RULES = List.of("19c-balancer", "50c-wound-wait", "54b-outbox", "55b-shared-text",
+            "59b-chain-repair", "82-app-will-not-load");
+
     static Path workedSolution(String exercise, String stage) {
         return Path.of("..", "solutions", exercise, "feedback", "stage-" + stage + ".java");
     }
@@ -46,6 +50,7 @@ class StagesTest {
             for (Stage stage : stages) {
                 String name = exercise.id() + "/" + stage.id();
                 assertTrue(stage.task().split("\\s+").length <= 40, name + " has a task of more than 40 words");
+                assertTrue(stage.rules().length > 0 || WITHOUT_RULES.contains(exercise.id()), name + " does not list its task's rules");
                 assertTrue(stage.checks().length > 0, name + " has no check");
                 for (String check : stage.checks()) {
                     assertTrue(Grader.method(exercise, check).getAnnotation(Property.class).hints().length > 0, name + ": " + check);

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -46,7 +47,7 @@ class FailureStoryTest {
     private static View failing(Trace trace, Event at, Map<Long, String> causes, Overdue overdue) {
         var marks = List.of(new Description.Mark(at::equals, "Wrong.", true));
         return new View(trace, Description.NONE.headed("Failed", null, marks))
-                .explaining(new Evidence("Pair", "Wrong.", overdue == null, causes, overdue, List.of()));
+                .explaining(new Evidence("Pair", Set.of(), "Wrong.", overdue == null, causes, overdue, List.of()));
     }
 
     private static Trace withCrash(int nodes) {

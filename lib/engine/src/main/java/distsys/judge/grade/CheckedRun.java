@@ -20,10 +20,12 @@ import distsys.see.view.View;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -81,7 +83,8 @@ final class CheckedRun implements Experiment {
                 }
             }
         }
-        if (f.told() != null && !clues.rest().isEmpty()) f = f.on(f.told(), clues.completing(f.trace()));
+        boolean isCut = !clues.rest().isEmpty() || !clues.due().isEmpty();
+        if (f.told() != null && isCut) f = f.on(f.told(), clues.completing(f.trace()));
         var run = new CheckedRun(answer, row.scope(), f, "The run that failed");
         run.clues = clues;
         return run;
@@ -136,10 +139,19 @@ final class CheckedRun implements Experiment {
         View view = new View(finding.trace(), look.headed(title, look.subtitle(), marks));
         if (!isFailure()) return view;
         boolean isAtEvent = clues.overdue() == null && (!finding.marked().isEmpty() || marks.isEmpty());
-        view = view.explaining(new Evidence(answer.type().getSimpleName(), finding.shownHeadline(), isAtEvent, clues.events(),
-                clues.overdue(), callsInRun()));
+        view = view.explaining(new Evidence(answer.type().getSimpleName(), inheritedFields(), finding.shownHeadline(), isAtEvent,
+                clues.events(), clues.overdue(), callsInRun()));
         Shown chosen = answer.exercise.picture(finding.trace(), marks);
         return chosen == null ? view : view.openingAs(chosen.html());
+    }
+
+    private Set<String> inheritedFields() {
+        var names = new HashSet<String>();
+        for (Class<?> type = answer.type(); type != null; type = type.getSuperclass()) {
+            if (type.getName().startsWith("distsys.algo.")) for (Field field : type.getDeclaredFields()) names.add(field.getName());
+        }
+        for (Field field : answer.type().getDeclaredFields()) names.remove(field.getName());
+        return names;
     }
 
     /** The steps and the calls that led to the failure, as plain text; empty if there are none. */

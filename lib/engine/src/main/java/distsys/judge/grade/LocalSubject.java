@@ -3,9 +3,11 @@ package distsys.judge.grade;
 import distsys.model.Node;
 import distsys.model.Steps;
 import distsys.run.Thrown;
+import distsys.run.tape.Values;
 import distsys.run.world.IterationOrder;
 import distsys.run.world.Outside;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -39,6 +41,7 @@ public final class LocalSubject<T> implements Subject<T> {
     private long calls;
     /** Null unless a failure is repeated for its story. */
     CallLog log;
+    private Object latest;
 
     private LocalSubject(Class<T> type, Constructor<?> constructor) {
         this.type = type;
@@ -114,6 +117,7 @@ public final class LocalSubject<T> implements Subject<T> {
         String name = "new " + constructor.getDeclaringClass().getSimpleName();
         Supplier<Object> making = () -> guarded(jvm, () -> name + "(" + listed(arguments) + ")", () -> constructor.newInstance(arguments));
         Object made = log == null ? making.get() : log.record(calls + 1, jvm, null, name, arguments, false, making);
+        latest = made;
         outside.meet(constructor.getDeclaringClass());
         if (!type.isInterface()) return type.cast(made);
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type},
@@ -151,6 +155,17 @@ public final class LocalSubject<T> implements Subject<T> {
 
     @Override public boolean isLearners(Node<?> node) {
         return constructor.getDeclaringClass().isInstance(node);
+    }
+
+    /** See {@link Trial#field}. */
+    String field(String name) {
+        try {
+            Field field = constructor.getDeclaringClass().getDeclaredField(name);
+            field.setAccessible(true);
+            return guarded(0, () -> "Reading " + name, () -> Values.textOrType(field.get(latest)));
+        } catch (NoSuchFieldException _) {
+            return "";
+        }
     }
 
     /** How often an answer that is no node has been made or called. */

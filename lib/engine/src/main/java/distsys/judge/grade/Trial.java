@@ -282,6 +282,14 @@ public final class Trial<T> {
         return tap != null;
     }
 
+    /**
+     * The text of a field of the object that {@link #make} has last made, for a stage whose task names that field. It is empty if there is
+     * none, and for a submission in another process, so no points may depend on it.
+     */
+    public String field(String name) {
+        return subject instanceof LocalSubject<T> local ? local.field(name) : "";
+    }
+
     /** Identifies the latest call to the answer, for {@link Violation#becauseOfCall}. */
     public long lastCall() {
         return tap == null ? 0 : tap.subject.calls();

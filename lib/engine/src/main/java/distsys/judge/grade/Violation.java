@@ -2,10 +2,8 @@ package distsys.judge.grade;
 
 import distsys.see.view.Evidence.Overdue;
 import distsys.trace.Event;
-import distsys.trace.Kind;
 import distsys.trace.Trace;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -14,7 +12,6 @@ import java.util.stream.Stream;
  */
 public final class Violation extends Error {
     private static final long serialVersionUID = 1;
-    private static final Set<Kind> EFFECTS = Set.of(Kind.SEND, Kind.SET, Kind.CANCEL, Kind.LOG, Kind.SYNC);
 
     private final String headline, detail, expected, got;
     private final transient Trace trace;
@@ -75,8 +72,7 @@ public final class Violation extends Error {
         var events = trace.events().stream().filter(e -> e.seq() <= last).toList();
         var changes = new TreeMap<>(trace.changes());
         changes.tailMap(last, false).clear();
-        List<Event> rest = trace.events().subList(events.size(), trace.events().size()).stream()
-                .takeWhile(e -> EFFECTS.contains(e.kind())).toList();
+        List<Event> rest = trace.events().subList(events.size(), trace.events().size());
         return in(new Trace(trace.settings(), trace.nodes(), events, changes, trace.clocks(), trace.digest(), events.size()), marked)
                 .with(clues.withRest(rest));
     }

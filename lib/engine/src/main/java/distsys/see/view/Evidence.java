@@ -2,18 +2,21 @@ package distsys.see.view;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * What a check knows about a failure, beyond the trace.
  *
- * @param answer   the simple name of the learner's class
- * @param headline what went wrong
+ * @param answer    the simple name of the learner's class
+ * @param inherited the names of the fields that it has from the library
+ * @param headline  what went wrong
  * @param isAtEvent whether it went wrong at the view's violation; otherwise that is only the last chance that a node had
- * @param causes   the numbers of the events that the story must have, each with a remark, which may be empty
- * @param overdue  null unless a deadline was missed
- * @param calls    those made to the answer during the run, in order; none if the answer is a node
+ * @param causes    the numbers of the events that the story must have, each with a remark, which may be empty
+ * @param overdue   null unless a deadline was missed
+ * @param calls     those made to the answer during the run, in order; none if the answer is a node
  */
-public record Evidence(String answer, String headline, boolean isAtEvent, Map<Long, String> causes, Overdue overdue, List<Call> calls) {
+public record Evidence(String answer, Set<String> inherited, String headline, boolean isAtEvent, Map<Long, String> causes,
+                       Overdue overdue, List<Call> calls) {
 
     /**
      * A stretch of time in which something should have happened.

@@ -25,7 +25,7 @@ final class FailureStory {
         var leadUp = new LeadUp(run, evidence);
         List<Effects> chosen = leadUp.chosen();
         steps = chosen.stream().map(one -> one.step).toList();
-        var words = new StepText(run, steps, leadUp.steps.size());
+        var words = new StepText(run, steps, leadUp.steps.size(), evidence.inherited());
         for (Effects one : chosen) {
             String sentence = words.sentence(one) + (evidence.isAtEvent() ? "" : repetitions(one, leadUp.steps));
             entries.add(new Entry(one, run.trace.isExplored() ? "" : words.time(one.step.time), sentence, words.detail(one),

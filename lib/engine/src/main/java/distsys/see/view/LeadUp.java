@@ -21,6 +21,8 @@ import java.util.function.Predicate;
 final class LeadUp {
 
     static final int MOST_STEPS = 8;
+    /** If the check names this many, only faults are added. */
+    private static final int ENOUGH_CAUSES = 5;
     /** Hops: to a step's cause, to the node's previous step, and past a step that says little. */
     private static final double CAUSE = 0.8, EARLIER = 0.7, PAST_ROUTINE = 0.15, PAST_IDLE = 0.01;
     /** A fault is never farther than the first of these, since silence leaves no chain. Nothing beyond the second is chosen. */
@@ -52,7 +54,7 @@ final class LeadUp {
         else if (!evidence.isAtEvent()) anchorLastNews(wrong.node());
         measure();
         // A check that names the causes itself knows better than we do.
-        fill(Math.max(1, HORIZON - evidence.causes().size()));
+        fill(Math.max(1, HORIZON - evidence.causes().size()), evidence.causes().size() >= ENOUGH_CAUSES);
     }
 
     /** In the order of the run. */
@@ -143,9 +145,10 @@ final class LeadUp {
         return loss.partitions.stream().filter(cut -> Walls.separates(List.of(cut), lost.from(), lost.to())).map(cuts::get).toList();
     }
 
-    private void fill(double horizon) {
+    private void fill(double horizon, boolean onlyFaults) {
         var candidates = new ArrayList<>(steps.stream().filter(one -> one.step.index > 0 && !chosen.contains(one.step.index)
                 && !one.isIdle() && !TOLD_ELSEWHERE.contains(one.step.kind()) && score(one) <= horizon).toList().reversed());
+        if (onlyFaults) candidates.removeIf(one -> !one.step.isFault());
         while (chosen.size() < MOST_STEPS && !candidates.isEmpty()) {
             Effects best = candidates.stream().min(Comparator.comparingDouble(this::score)).orElseThrow();
             if (score(best) > horizon) return;

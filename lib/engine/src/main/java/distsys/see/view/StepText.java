@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The words for a step of a {@link FailureStory}. Unlike a caption, they give whole values, and say what became of each message. */
@@ -24,8 +25,11 @@ final class StepText {
     private final List<Step> story;
     /** How many steps of the run there are up to the failure. */
     private final int end;
+    /** The library's fields in the answer. They would crowd out the learner's own. */
+    private final Set<String> inherited;
 
-    StepText(Playback run, List<Step> story, int end) {
+    StepText(Playback run, List<Step> story, int end, Set<String> inherited) {
+        this.inherited = inherited;
         this.run = run;
         this.story = story;
         this.end = end;
@@ -78,7 +82,9 @@ final class StepText {
         List<String> reasons = lost.stream().map(Narrator::reason).distinct().toList();
         String where = lost.size() == copies.size() ? "" : " on the way to " + receivers(lost);
         String fate = lost.isEmpty() ? "" : " (lost" + where + (reasons.size() == 1 ? reasons.getFirst() : "") + ")";
-        return "sent " + ValueText.of(copies.getFirst().send.payload()) + " to " + receivers(copies) + fate;
+        boolean isDoubled = copies.stream().map(Flight::to).distinct().count() < copies.size();
+        return "sent " + (isDoubled ? copies.size() + " copies of " : "") + ValueText.of(copies.getFirst().send.payload()) + " to "
+                + receivers(copies) + fate;
     }
 
     private static String receivers(List<Flight> flights) {
@@ -132,9 +138,10 @@ final class StepText {
             return step.changesCard() && !addsNothing ? new Narrator(run).changes(step, true).stream().map(ValueText::of) : Stream.empty();
         }
         var all = new ArrayList<String>();
+        boolean hasOwn = !inherited.containsAll(effects.writes.keySet());
         effects.writes.forEach((field, write) -> {
             boolean isOnDisk = Template.isOnDisk(field);
-            if (step.kind() == Kind.START && !isOnDisk) return;
+            if (step.kind() == Kind.START && !isOnDisk || hasOwn && inherited.contains(field)) return;
             String before = write.before() == null ? null : write.before().get(field);
             for (String change : ValueText.changes(Template.spelled(field), before, write.after().get(field))) {
                 int inMemory = isOnDisk ? all.indexOf(change.replaceFirst("^[^:]*\\.", "")) : -1;

@@ -40,7 +40,7 @@ final class ValueText {
 
     private static String ends(List<String> elements) {
         String all = String.join(", ", elements);
-        if (elements.size() <= 3 || elements.size() <= MOST_ELEMENTS && all.length() <= 2 * SHORT) return all;
+        if (elements.size() <= 3 || all.length() <= (elements.size() <= MOST_ELEMENTS ? LONGEST : SHORT)) return all;
         return elements.getFirst() + ", … " + (elements.size() - 2) + " more …, " + elements.getLast();
     }
 
