@@ -57,14 +57,15 @@ final class Extremes {
             copies.add(checked(i % 3 == 2 ? "receive(…)" : "tick()", given.getLast(), 2));
         }
         for (int i = 0; i < MANY; i++) {
-            if (copies.get(i).equals(given.get(i))) continue;
+            Object now = GivenStamps.reread(given.get(i));
+            if (copies.get(i).equals(now)) continue;
             // If a later call returned the same list, the table ends there.
             int same = MANY - 1;
-            for (int j = i + 1; j < MANY; j++) if (given.get(j) == given.get(i) && copies.get(j).equals(given.get(i))) same = j;
+            for (int j = i + 1; j < MANY; j++) if (given.get(j) == given.get(i) && copies.get(j).equals(now)) same = j;
             throw broken("A stamp changed after it was given out.", "A process stamped its event number " + (i + 1) + " with "
-                    + copies.get(i) + ". After " + Plural.of(MANY, "event") + " the same list reads " + given.get(i) + ".")
-                    .expected(copies.get(i), given.get(i)).becauseOfCall(calls.get(i), "The caller keeps this list.")
-                    .becauseOfCall(calls.get(same), "After this call, that list reads " + given.get(i) + ".");
+                    + copies.get(i) + ". After " + Plural.of(MANY, "event") + " the same list reads " + now + ".")
+                    .expected(copies.get(i), now).becauseOfCall(calls.get(i), "The caller keeps this list.")
+                    .becauseOfCall(calls.get(same), "After this call, that list reads " + now + ".");
         }
     }
 

@@ -1,6 +1,7 @@
 package distsys.exercise.clock;
 
 import java.util.ArrayList;
+import java.util.ConcurrentModificationException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,10 +21,20 @@ final class GivenStamps {
      */
     int add(List<Integer> list, List<Integer> copy, int previous) {
         int event = lists.size();
-        if (previous >= 0 && !copies.get(previous).equals(lists.get(previous))) changedBy.put(previous, event);
+        if (previous >= 0 && !copies.get(previous).equals(reread(lists.get(previous)))) changedBy.put(previous, event);
         lists.add(list);
         copies.add(copy);
         return event;
+    }
+
+    /** The list, or words to print instead: a sublist cannot be read once the list behind it has grown. */
+    static Object reread(List<Integer> list) {
+        try {
+            list.size();
+            return list;
+        } catch (ConcurrentModificationException _) {
+            return "nothing (it throws ConcurrentModificationException)";
+        }
     }
 
     /** The number of the event that changed this one's stamp, if that is known. */

@@ -193,7 +193,7 @@ public final class VectorClockExercise implements Exercise {
             var talk = talk(trial, stamp -> stamp, given);
             for (int i = 0; i < given.lists.size(); i++) {
                 Stamped<List<Integer>> then = talk.events().get(i);
-                List<Integer> now = given.lists.get(i);
+                Object now = GivenStamps.reread(given.lists.get(i));
                 if (then.stamp().equals(now)) continue;
                 Violation found = broken("A stamp changed after it was given out.", tell(then)
                         + "; at the end of the run the same list reads " + now + ".").expected(then.stamp(), now)
