@@ -11,6 +11,7 @@ import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
 import distsys.trace.Event;
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.DisplayName;
 
 /** The checks of the early stages: at most one failover has to finish, and none of its fences or replies is lost. */
@@ -114,10 +115,13 @@ final class FailoverStages {
      */
     private static void beginsWhenDue(Service run, Lead lead) {
         Outage outage = run.outages.getLast();
-        int epoch = lead == null ? 1 : lead.epoch();
+        int epoch = lead == null ? 1 : lead.epoch(), primary = lead == null ? 1 : lead.server();
         long since = lead == null ? 0 : run.ordered(lead), at = Plan.ms(outage.at()).toNanos();
+        // The epoch of a fence is the next stage's concern. But an early fence in the old epoch is harmless, and begins nothing.
+        Predicate<Event> isDueFence = order -> order.type().equals("Fence") && order.time() > at
+                && run.silence(primary, since, order.time()) > Controller.PATIENCE.toNanos();
         Event begun = run.orders.stream().filter(order -> order.time() >= since)
-                .filter(order -> Service.epoch(order) > epoch || order.type().equals("Fence") && order.time() > at)
+                .filter(order -> Service.epoch(order) > epoch || isDueFence.test(order))
                 .findFirst().orElse(null);
         if (begun == null) throw FailoverExercise.notReplaced(run, lead, outage);
         FailoverExercise.justified(run, lead, begun);
