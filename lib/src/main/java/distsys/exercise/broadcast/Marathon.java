@@ -261,9 +261,9 @@ final class Marathon {
 
         private void failRead(Violation found, int value, Telling telling) {
             if (wrong != null) return;
-            long heardAt = now().toNanos();
+            long sentAt = now().minus(HOP).toNanos();
             wrong = trace -> {
-                Event read = Events.of(trace).sent("ReadOk").where(e -> e.time() < heardAt).last();
+                Event read = Events.of(trace).sent("ReadOk").where(e -> e.time() == sentAt).last();
                 return read == null ? found : telling.tell(new KeeperStory(trace), found, value, read);
             };
         }

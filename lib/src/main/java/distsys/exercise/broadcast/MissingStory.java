@@ -17,7 +17,9 @@ record MissingStory(Trace trace) {
 
     Violation lacks(Violation found, NodeId node, int value) {
         Event read = lastRead(node);
-        return read == null ? unansweredRead(found, node) : follow(found, read, String.valueOf(value));
+        String text = String.valueOf(value);
+        // A response that has the value cannot have reached the client.
+        return read == null || Events.values(read).contains(text) ? unansweredRead(found, node) : follow(found, read, text);
     }
 
     /** The same, if the value was due after the network healed. */
@@ -32,7 +34,8 @@ record MissingStory(Trace trace) {
         Events all = Events.of(trace);
         List<String> values = all.delivered("Broadcast").list().stream().flatMap(e -> Events.values(e).stream()).toList();
         Event newest = all.delivered("Broadcast").last();
-        if (newest == null) return found.in(trace);
+        // Where a trace is cut off, a value that a read lacks may still be on its way.
+        if (newest == null || trace.isCutOff()) return found.in(trace);
         for (Event read : all.after(newest).sent("ReadOk").list().reversed()) {
             Set<String> had = new HashSet<>(Events.values(read));
             for (String value : values) {

@@ -77,7 +77,7 @@ final class Witness implements Detector {
     /** Shows that this detector and one with an undisturbed wall clock answered their latest question differently. */
     Violation contrast(Violation found, Witness undisturbed) {
         return found.becauseOfCall(undisturbed.question.call(), "This detector's wall clock has never jumped.")
-                .becauseOfCall(question.call(), "This one got the same steady times, but its wall clock has jumped.");
+                .becauseOfCall(question.call(), "This one got the same steady times, but its wall clock can jump.");
     }
 
     /** The time since the previous heartbeat. */

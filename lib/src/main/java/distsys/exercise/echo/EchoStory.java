@@ -33,8 +33,8 @@ record EchoStory(Echoing run) {
     /** A story cuts long texts short, so their lengths may be all that shows the difference. */
     Violation altered(Violation found, Exchange asked, Event sent, String right) {
         int lost = right.length() - sent.payload().length();
-        String how = lost > 0 ? "is " + Plural.of(lost, "character") + " shorter than" : "differs from";
-        return wrong(found, asked, sent, "The echo in this response " + how + " the one in the request.");
+        String length = lost > 0 ? " Printed in full, it is " + Plural.of(lost, "character") + " shorter." : "";
+        return wrong(found, asked, sent, "The echo in this response differs from the one in the request." + length);
     }
 
     Violation wrong(Violation found, Exchange asked, Event sent, String remark) {
