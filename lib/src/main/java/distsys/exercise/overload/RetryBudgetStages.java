@@ -113,8 +113,8 @@ final class RetryBudgetStages {
             "In `failed`, multiply a ceiling such as `100 << attempt` by `random`."})
     @DisplayName("The ceiling of a pause is at least 100 ms")
     void ceiling(Trials<OverloadPolicy> trials) {
-        // A little below 100, since random never reaches 1 and an answer may round down.
-        trials.each(trial -> canPause(trial, 95, "The pauses are too short."));
+        // A little below 100, since random never reaches 1 and an answer may round down to slots of 10 ms.
+        trials.each(trial -> canPause(trial, 90, "The pauses are too short."));
     }
 
     /** Tries both ends of the range, because an answer may just as well use {@code 1 - random}. */
