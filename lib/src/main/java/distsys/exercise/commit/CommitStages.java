@@ -170,8 +170,9 @@ final class CommitStages {
     @DisplayName("It is still all or nothing when nodes crash")
     void safeRestarts(Trials<Party> trials) {
         trials.each(trial -> CommitExercise.inAllWeathers(trial, all -> {
+            boolean isTorn = all.finishes.stream().map(Finish::commit).distinct().count() > 1;
             // The next stage states the rules for such answers, so half of its task must not turn this stage red.
-            if (!all.hasEarlyAnswer()) CommitExercise.agree(trial, all);
+            if (!isTorn || !all.hasEarlyAnswer()) CommitExercise.agree(trial, all);
         }));
     }
 

@@ -25,13 +25,15 @@ final class WordCalls {
 
     /** Notes the latest call, which was map, under the words of its text and those that it returned. */
     void mapped(String text, Map<String, List<String>> values) {
+        if (!trial.isIllustrated()) return;
         var words = new HashSet<>(List.of(text.split(" ")));
         words.addAll(values.keySet());
         for (String word : words) returned("map", word, values.getOrDefault(word, List.of()));
     }
 
-    /** Notes the latest call. */
+    /** Notes the latest call, but only in a repeat for display: the verdict does not need it. */
     void returned(String method, String word, List<String> values) {
+        if (!trial.isIllustrated()) return;
         byWord.computeIfAbsent(word, _ -> new ArrayList<>()).add(new Call(trial.lastCall(), method, values.size()));
     }
 
