@@ -53,7 +53,7 @@ final class AppendStory {
     }
 
     static Violation withoutLease(Violation wrong, Trace trace, Wrote write) {
-        Event expiry = last(trace.events(), e -> isExpiry(e, write.chunk()));
+        Event expiry = last(trace.events(), e -> e.seq() < write.event().seq() && isExpiry(e, write.chunk()));
         return wrong.because(expiry, "The lease on chunk " + write.chunk() + " expired here.")
                 .because(write.event(), "A chunkserver without the lease ordered this write.");
     }
@@ -66,7 +66,7 @@ final class AppendStory {
             long from = since.getFirst().time(), until = end == null ? from + Duration.ofMillis(2).toNanos() : end.time();
             Event next = since.stream().skip(1).filter(AppendStory::isRequest).findFirst().orElse(null);
             return tell(wrong).because(next, "This request arrived while " + data.name() + " was unanswered.")
-                    .overdue(from, until, "the client got no answer to this attempt for " + data.name() + ", nor did it later");
+                    .overdue(from, until, "the client got no answer to this attempt for " + data.name());
         }
         List<Event> sent = since.stream().filter(this::isAnswer).limit(answers).toList();
         if (sent.isEmpty()) return tell(wrong);
@@ -134,7 +134,7 @@ final class AppendStory {
 
     /** An answer may define a record of the same name with other fields. */
     private static String field(Event e, String name) {
-        MessageText message = MessageText.of(e.payload());
+        MessageText message = e.message();
         return message.has(name) ? message.text(name) : "";
     }
 

@@ -94,7 +94,7 @@ final class Endurance {
         Event repeated = Exchanges.last(run.trace, received(0, "Digest").or(received(0, "Items")));
         var wrong = broken("An answer is incomplete or missing.", what + ", and did so again, as if the answer had been lost.")
                 .expected(KEYS + " keys in each of the two answers", named + " keys in all").in(run.trace);
-        throw endingAt(wrong, e -> e.equals(repeated), "Both requests needed " + KEYS + " keys each, but got " + named + " in all.");
+        throw endingAt(wrong, e -> e.equals(repeated), "Each of the two requests needed " + KEYS + " keys; they got " + named + " in all.");
     }
 
     /** A node that has been cut off may bring an old value after any length of time, so a death certificate never expires. */

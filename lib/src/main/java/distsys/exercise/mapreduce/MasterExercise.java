@@ -375,8 +375,7 @@ public final class MasterExercise implements Exercise {
         Event given = overdue.given(), beat = overdue.heartbeat();
         var wrong = broken(headline, "At " + Times.text(given.time()) + " " + given.to() + " got " + Tasks.name(given) + ". " + why + " At "
                 + Times.text(beat.time()) + " " + beat.from() + " was free, and did not get this task.").upTo(shift.trace(), given, beat)
-                .expected("the task for a free worker",
-                "no new execution");
+                .expected("the task for a free worker", "no new execution");
         return new MasterStory(shift).silence(wrong, given.to(), beat.time())
                 .because(given, MasterStory.assignment(given)).because(beat, beat.from() + " was free.")
                 .overdue(given.time(), beat.time(), Tasks.name(given) + " was neither completed nor given to another worker");

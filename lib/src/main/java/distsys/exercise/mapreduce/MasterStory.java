@@ -66,7 +66,7 @@ final class MasterStory {
         Event open = unreported(deadline);
         Event report = last(e -> isHeard(e, e.from()) && !e.type().equals("Alive") && e.time() <= deadline);
         Event given = last(e -> isAssignment(e) && e.time() <= deadline);
-        Violation told = wrong.because(report, "After this, the master heard nothing but heartbeats.");
+        Violation told = wrong.because(report, "From here to the deadline, the master heard nothing but heartbeats.");
         if (open != null) {
             Event fault = fault(open.to(), deadline);
             told = told.because(open, assignment(open) + " No Done for it arrived in time.").because(fault, "");
@@ -75,7 +75,8 @@ final class MasterStory {
             }
         }
         long from = Stream.of(report, given).filter(Objects::nonNull).mapToLong(Event::time).max().orElse(0);
-        return told.because(given, "This was the last task that the master gave out.").overdue(from, deadline, missing);
+        return told.because(given, "This was the last task that the master gave out before the deadline.")
+                .overdue(from, deadline, missing);
     }
 
     /** The earliest assignment that was the last of its task, and was not completed. */

@@ -22,7 +22,7 @@ final class BeliefStory {
             check.run();
         } catch (Violation wrong) {
             if (wrong.expected().isEmpty()) throw wrong;
-            String remark = "Expected from the last call: " + wrong.expected() + ".";
+            String remark = "Expected outcome of the last call: " + wrong.expected() + ".";
             throw wrong.trace() == null ? wrong.becauseOfCall(trial.lastCall(), remark) : inRun(wrong, remark);
         }
     }
