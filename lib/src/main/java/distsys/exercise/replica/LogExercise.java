@@ -48,7 +48,7 @@ import org.junit.jupiter.api.Order;
         checks = {"commits", "needsMajority", "few", "tracksFollowers"}, seeds = 2,
         shows = "Your cluster commits a note and answers the client",
         task = "Followers append and acknowledge entries. The leader commits what a majority has, and its next message tells the "
-                + "followers. The leader never changes in this stage, so logs cannot conflict yet.",
+                + "followers. Logs never conflict in this stage, even when the leader changes.",
         calls = {
                 "onAppendEntries(from, m): rules 9 and 12. Append the entries that you lack; they can arrive twice. Let index be "
                         + "prevLogIndex plus the number of entries. Commit up to the smaller of index and leaderCommit, and reply with "
