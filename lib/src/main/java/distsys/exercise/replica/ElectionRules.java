@@ -20,6 +20,8 @@ final class ElectionRules {
     private final Map<Ballot, Event> granted = new HashMap<>();
     /** The others whose votes have reached each candidate. */
     private final Map<Ballot, Set<NodeId>> voters = new HashMap<>();
+    /** Whether an ElectionTimeout has passed without a request. It is then a tick, on which a candidate may repeat its request. */
+    private boolean ticks;
 
     ElectionRules(Seen run, Consumer<Breach> report) {
         this.run = run;
@@ -30,7 +32,10 @@ final class ElectionRules {
         Rpc message = turn.received();
         if (message.term() > turn.before().term()) laterTerm(turn, message);
         else if (message.term() > 0 && message.term() < turn.before().term()) earlierTerm(turn, message);
-        if (turn.trigger().type().equals("ElectionTimeout") && turn.sent("RequestVote") != Rpc.OTHER) campaign(turn);
+        if (turn.trigger().type().equals("ElectionTimeout")) {
+            if (turn.sent("RequestVote") == Rpc.OTHER) ticks = true;
+            else campaign(turn);
+        }
         if (message.is("RequestVote") && turn.sent("Vote").agrees()) vote(turn, message);
         if (message.is("Vote")) count(turn, message);
         roles(turn, message);
@@ -61,7 +66,8 @@ final class ElectionRules {
 
     private void campaign(Turn turn) {
         Fields after = turn.after();
-        if (after.term() == turn.before().term() && turn.sent("RequestVote").term() == after.term()) {
+        boolean mayRepeat = ticks && !turn.before().text("role").equals("FOLLOWER");
+        if (!mayRepeat && after.term() == turn.before().term() && turn.sent("RequestVote").term() == after.term()) {
             report.accept(turn.breaks(2, "began an election, but stayed in term %d", after.term()));
         }
         if (after.term() == turn.before().term()) return;

@@ -41,7 +41,8 @@ final class Rulebook {
     private static boolean hasOtherIndexes(Turn turn) {
         Rpc request = turn.sent("RequestVote");
         if (request != Rpc.OTHER && request.number("lastLogIndex") == Fields.UNKNOWN) return true;
-        if (turn.after().number("snapshotIndex") > 0) return false;
+        // A placeholder of term 0 makes the list unreadable, but with a snapshot's term it would look like an entry.
+        if (turn.after().number("snapshotIndex") > 0) return turn.before() != Fields.NONE && !turn.before().hasLog();
         return turn.installs() || turn.compacts() && turn.after().lastIndex() < turn.committed();
     }
 
