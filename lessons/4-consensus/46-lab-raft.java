@@ -67,7 +67,8 @@ notes(day(Plausible::new, s -> s.leads).seed(147).run())
 // | `log("…")` | adds a line to the pictures; it has nothing to do with Raft's log |
 //
 // The checks use three, four or five servers. Messages mostly take 1 to 10 ms, sometimes 40 ms or more, and some arrive twice. One server’s
-// clock may run twice as fast. In runs that test only safety, timers may also fire late. Election timeouts of 150 to 300 ms and a heartbeat
+// clock may run over twice as fast. In runs that test only safety,
+// timers may also fire late. Election timeouts of 150 to 300 ms and a heartbeat
 // every 50 ms work well.
 //
 // **Part A, stage 1: candidates.** A term is a numbered period that begins with an election. `currentTerm` is the latest one that a server
@@ -564,7 +565,7 @@ grade("46-raft-log", MyRaft.class)
 // %% [markdown]
 // ### Part B, stage 2: commit
 //
-// The client is still waiting. In this stage the leader never changes, so a follower just appends the entries that it lacks; remember that
+// The client is still waiting. In this stage logs never conflict, so a follower just appends the entries that it lacks; remember that
 // they can arrive twice. A message's first entry belongs at `prevLogIndex` + 1. So if `prevLogIndex` is 2 and two entries arrive, a
 // follower that already has three appends only the second. It replies with `Appended`, whose `index` says what is being acknowledged, since
 // replies can overtake each other.
@@ -575,7 +576,7 @@ grade("46-raft-log", MyRaft.class)
 // have grown since it sent the message.
 //
 // **Rule 11, first half. A leader commits an index only when a majority, counting itself, has it.** Go by `matchIndex`. *Why:* every later
-// election then involves a server that has the entry. Once leaders change, this half alone is unsafe; stage 5 adds the other.
+// election then involves a server that has the entry. Once logs conflict, this half alone is unsafe; stage 5 adds the other.
 //
 // **Rule 12. A follower that accepts a message commits up to `leaderCommit`, but not beyond the index that it acknowledges.** `commitIndex`
 // never falls, and every server applies each index once, in order. *Why:* beyond that index, its entries may not be the leader's.

@@ -30,7 +30,7 @@ class Gossiper extends Node<Sync> {
         // certificates count too, or peers would keep sending them.
         var versions = new TreeMap<String, Item.Version>();
         items.forEach((key, item) -> versions.put(key, item.version()));
-        // Random calls spread news in about log N rounds, and rely on no one node.
+        // Random calls spread news in about log N rounds, and need no central node.
         send(anyPeer(), new Digest(versions));
         //: always
     }

@@ -141,8 +141,12 @@ final class CheckedRun implements Experiment {
         boolean isAtEvent = clues.overdue() == null && (!finding.marked().isEmpty() || marks.isEmpty());
         view = view.explaining(new Evidence(answer.type().getSimpleName(), inheritedFields(), finding.shownHeadline(), isAtEvent,
                 clues.events(), clues.overdue(), callsInRun()));
-        Shown chosen = answer.exercise.picture(finding.trace(), marks);
-        return chosen == null ? view : view.openingAs(chosen.html());
+        try {
+            Shown chosen = answer.exercise.picture(finding.trace(), marks);
+            return chosen == null ? view : view.openingAs(chosen.html());
+        } catch (IllegalArgumentException refused) {                // a picture may refuse an odd run; the diagram suits any
+            return view;
+        }
     }
 
     private Set<String> inheritedFields() {
