@@ -22,9 +22,11 @@ class Careful extends Node<Reply> {
         switch (reply) {
             case CasDone(int ticket, boolean set, int value) -> {
                 if (ticket != attempt.ticket() || left == 0) return;    // it came late, or twice
+                // A refused request added nothing: another client was faster.
                 if (set) left--;
+                // Either way, value is the latest number that we know of.
                 if (left > 0) attempt(value);
-                else cancel(new Alarm());
+                else cancel(new Alarm());    // or it would keep asking forever
             }
             case Alarm() -> {
                 ask();          // the same ticket: right whether request or answer was lost

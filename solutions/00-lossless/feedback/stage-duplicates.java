@@ -24,6 +24,7 @@ class Careful extends Node<Reply> {
                 // The client is not waiting for this response: it is a copy.
                 if (ticket != attempt.ticket() || left == 0) return;
                 if (set) left--;                // a refused request added nothing
+                // Either way, value is the latest number that we know of.
                 if (left > 0) attempt(value);
             }
             case Alarm() -> {

@@ -22,6 +22,7 @@ class Careful extends Node<Reply> {
         switch (reply) {
             case CasDone(int ticket, boolean set, int value) -> {
                 if (set) left--;                // a refused request added nothing
+                // Either way, value is the latest number that we know of.
                 if (left > 0) attempt(value);
             }
             case Alarm() -> {

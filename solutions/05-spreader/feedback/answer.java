@@ -16,12 +16,17 @@ class Spreader extends Node<Talk> {
 
     /** Whom this node tells; {@code told}: its neighbours in the topology that it is told. */
     List<NodeId> choose(List<NodeId> told) {
-        return id().index() == 0 ? peers() : List.of(members().getFirst());                     // a star, whatever was said
+        // A star: any two nodes are at most two hops apart, and each hears a value
+        // only once. Two hops of 100 ms and two waits of 50 ms stay below 400 ms.
+        return id().index() == 0 ? peers() : List.of(members().getFirst());
     }
 
     /** Takes in a value from a client or a node, and passes it on. */
     void spread(int value, NodeId from) {
+        // Passing on only new values is what ends the flood, even in a cycle.
         if (!seen.add(value)) return;
+        // Only the first value of a batch sets the alarm. Setting it again would
+        // restart the wait, and a steady stream of values would never leave.
         if (fresh.isEmpty()) after(ms(50), new Alarm(0));
         fresh.put(value, from);
     }
@@ -30,9 +35,11 @@ class Spreader extends Node<Talk> {
     void sendBatches() {
         for (NodeId neighbour : neighbours) {
             var values = new ArrayList<>(fresh.keySet());
+            // A neighbour already has the values that it sent us.
             values.removeIf(value -> fresh.get(value).equals(neighbour));
             if (!values.isEmpty()) send(neighbour, new Gossip(List.copyOf(values)));
         }
+        // Nothing is lost, so once is enough. The next value sets a new alarm.
         fresh.clear();
     }
 }

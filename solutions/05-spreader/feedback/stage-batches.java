@@ -16,12 +16,16 @@ class Spreader extends Node<Talk> {
 
     /** Whom this node tells; {@code told}: its neighbours in the topology that it is told. */
     List<NodeId> choose(List<NodeId> told) {
+        // The suggested topology connects all nodes, which is all that a flood needs.
         return told;
     }
 
     /** Takes in a value from a client or a node, and passes it on. */
     void spread(int value, NodeId from) {
+        // Passing on only new values is what ends the flood, even in a cycle.
         if (!seen.add(value)) return;
+        // Only the first value of a batch sets the alarm. Setting it again would
+        // restart the wait, and a steady stream of values would never leave.
         if (fresh.isEmpty()) after(ms(50), new Alarm(0));
         fresh.put(value, from);
     }
@@ -30,9 +34,11 @@ class Spreader extends Node<Talk> {
     void sendBatches() {
         for (NodeId neighbour : neighbours) {
             var values = new ArrayList<>(fresh.keySet());
+            // A neighbour already has the values that it sent us.
             values.removeIf(value -> fresh.get(value).equals(neighbour));
             if (!values.isEmpty()) send(neighbour, new Gossip(List.copyOf(values)));
         }
+        // Nothing is lost, so once is enough. The next value sets a new alarm.
         fresh.clear();
     }
 }

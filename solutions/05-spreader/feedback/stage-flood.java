@@ -16,13 +16,16 @@ class Spreader extends Node<Talk> {
 
     /** Whom this node tells; {@code told}: its neighbours in the topology that it is told. */
     List<NodeId> choose(List<NodeId> told) {
+        // The suggested topology connects all nodes, which is all that a flood needs.
         return told;
     }
 
     /** Takes in a value from a client or a node, and passes it on. */
     void spread(int value, NodeId from) {
+        // Passing on only new values is what ends the flood, even in a cycle.
         if (!seen.add(value)) return;
         for (NodeId neighbour : neighbours) {
+            // The sender already has the value.
             if (!neighbour.equals(from)) send(neighbour, new Gossip(List.of(value)));
         }
     }

@@ -18,17 +18,23 @@ class Steadfast extends Node<Talk> {
             case Read(int msgId) -> send(from, new ReadOk(msgId, List.copyOf(seen)));
             case Gossip(List<Integer> values) -> {
                 spread(values, from);
+                // Acknowledge known values too: the last GossipOk may have been lost.
                 send(from, new GossipOk(values));
             }
             case GossipOk(List<Integer> values) -> {
+                // Only the named values have arrived. Others may have been lost.
                 owed.get(from).removeAll(values);
                 if (owed.get(from).isEmpty()) cancel(new Alarm(from.index()));
             }
             case Alarm(int number) -> {
                 NodeId neighbour = members().get(number);
+                // One message carries the whole backlog, however large it is.
                 send(neighbour, new Gossip(List.copyOf(owed.get(neighbour))));
+                // Doubling spares a dead neighbour. The cap bounds how long a repair
+                // takes once the neighbour is back.
                 Duration doubled = wait.get(neighbour).multipliedBy(2);
                 wait.put(neighbour, doubled.compareTo(seconds(4)) > 0 ? seconds(4) : doubled);
+                // Never give up: a long outage looks just like a dead neighbour.
                 after(wait.get(neighbour), msg);
             }
             case Digest _ -> { }                                    // for those who prefer anti-entropy
@@ -42,10 +48,13 @@ class Steadfast extends Node<Talk> {
             for (NodeId neighbour : neighbours) {
                 if (neighbour.equals(from)) continue;
                 send(neighbour, new Gossip(List.of(value)));
-                if (owed.get(neighbour).isEmpty()) {                // no alarm is set for it
+                // If something is owed, an alarm is already set, and setting it again
+                // would postpone the retry. A new debt starts with a short wait.
+                if (owed.get(neighbour).isEmpty()) {
                     wait.put(neighbour, ms(250));
                     after(ms(250), new Alarm(neighbour.index()));
                 }
+                // Sending proves nothing: the value is owed until it is acknowledged.
                 owed.get(neighbour).add(value);
             }
         }

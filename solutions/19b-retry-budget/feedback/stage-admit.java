@@ -10,6 +10,8 @@ class MyPolicy implements OverloadPolicy {
         throw new UnsupportedOperationException("not written yet");
     }
     @Override public boolean admit(int ahead, long serviceTime, long timeLeft) {
+        // A late reply helps no client, and delays every query behind it. The + 1 is
+        // this query's own service time.
         return (ahead + 1) * serviceTime <= timeLeft;
     }
 }

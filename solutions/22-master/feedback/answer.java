@@ -26,16 +26,21 @@ class MyMaster extends Node<Object> {
                 if (!busy.containsKey(from)) free.add(from);                // perhaps it was considered dead, and is back
                 after(seconds(20), new Silent(from));
             }
+            // A crash sends no message, so silence is the only sign of it.
             case Silent(NodeId worker) -> lost(worker);
+            // A slow worker may still finish first, so it stays busy.
             case Late(NodeId worker) -> late.add(worker);
+            // The sender is healthy. Once out of busy, its task is waiting again.
             case Failed(Task task) -> done(from);
             case Done(MapTask task) -> {
                 done(from);
+                // The output stays on the worker's disk, so remember who has it.
                 mapped.putIfAbsent(task.number(), from);
             }
             case Done(ReduceTask task) -> {
                 done(from);
                 if (reduced.add(task.part())) {                             // the first result counts
+                    // A rename is atomic, so no reader sees half a file.
                     send(user, new Rename(task.file(), "out-" + task.part()));
                     if (reduced.size() == parts) send(user, new Finished());
                 }
@@ -56,6 +61,7 @@ class MyMaster extends Node<Object> {
     /** This worker's task has ended, so it is free. */
     void done(NodeId worker) {
         busy.remove(worker);
+        // The minute belonged to the old task, and must not count for the next.
         late.remove(worker);
         cancel(new Late(worker));
         free.add(worker);
@@ -63,6 +69,7 @@ class MyMaster extends Node<Object> {
 
     /** Stage 2: forgets a dead worker, and all that was lost with it. */
     void lost(NodeId worker) {
+        // Completed reduce tasks stay completed: their files are in shared storage.
         done(worker);
         free.remove(worker);
         mapped.values().removeIf(worker::equals);                           // that was on its disk
@@ -70,6 +77,8 @@ class MyMaster extends Node<Object> {
 
     /** A waiting task that can start now, or null if there is none. */
     Task next() {
+        // A task is waiting unless it is completed or taken. So there is no queue to
+        // keep up to date.
         var taken = new TreeSet<String>();
         busy.forEach((worker, task) -> {
             if (late.contains(worker)) return;                              // its task needs a backup
@@ -81,6 +90,7 @@ class MyMaster extends Node<Object> {
         for (int map = 0; map < maps; map++) {
             if (!mapped.containsKey(map) && !taken.contains("map " + map)) return new MapTask(map, parts);
         }
+        // A reduce task needs a region of every map task.
         if (mapped.size() < maps) return null;
         for (int part = 0; part < parts; part++) {
             // Its own file, also if the same worker tries again.

@@ -20,6 +20,7 @@ class MyMaster extends Node<Object> {
             case Started() -> free.add(from);
             case Done(MapTask task) -> {
                 done(from);
+                // The output stays on the worker's disk, so remember who has it.
                 mapped.putIfAbsent(task.number(), from);
             }
             case Done(ReduceTask task) -> {
@@ -29,6 +30,7 @@ class MyMaster extends Node<Object> {
             }
             default -> { }
         }
+        // Any message may free a worker, or make several tasks ready.
         while (reduced.size() < parts && !free.isEmpty()) {
             Task task = next();
             if (task == null) break;
@@ -52,6 +54,8 @@ class MyMaster extends Node<Object> {
 
     /** A waiting task that can start now, or null if there is none. */
     Task next() {
+        // A task is waiting unless it is completed or taken. So there is no queue to
+        // keep up to date.
         Set<Integer> mapping = new TreeSet<>(), reducing = new TreeSet<>();
         busy.forEach((worker, task) -> {
             if (task instanceof MapTask map) mapping.add(map.number());
@@ -61,6 +65,7 @@ class MyMaster extends Node<Object> {
             if (mapped.containsKey(map) || mapping.contains(map)) continue;
             return new MapTask(map, parts);
         }
+        // A reduce task needs a region of every map task.
         if (mapped.size() < maps) return null;               // the barrier
         for (int part = 0; part < parts; part++) {
             if (reduced.contains(part) || reducing.contains(part)) continue;

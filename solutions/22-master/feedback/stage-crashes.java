@@ -18,10 +18,13 @@ class MyMaster extends Node<Object> {
                 parts = job.parts();
             }
             case Started() -> free.add(from);
+            // A crash sends no message, so silence is the only sign of it.
             case Silent(NodeId worker) -> lost(worker);
+            // The sender is healthy. Once out of busy, its task is waiting again.
             case Failed _ -> done(from);
             case Done(MapTask task) -> {
                 done(from);
+                // The output stays on the worker's disk, so remember who has it.
                 mapped.putIfAbsent(task.number(), from);
             }
             case Done(ReduceTask task) -> {
@@ -36,6 +39,7 @@ class MyMaster extends Node<Object> {
                     after(seconds(20), new Silent(from));
             default -> { }
         }
+        // Any message may free a worker, or make several tasks ready.
         while (reduced.size() < parts && !free.isEmpty()) {
             Task task = next();
             if (task == null) break;
@@ -53,6 +57,7 @@ class MyMaster extends Node<Object> {
 
     /** Stage 2: forgets a dead worker, and all that was lost with it. */
     void lost(NodeId worker) {
+        // Completed reduce tasks stay completed: their files are in shared storage.
         done(worker);
         free.remove(worker);
         mapped.values().removeIf(worker::equals);            // that was on its disk
@@ -60,6 +65,8 @@ class MyMaster extends Node<Object> {
 
     /** A waiting task that can start now, or null if there is none. */
     Task next() {
+        // A task is waiting unless it is completed or taken. So there is no queue to
+        // keep up to date.
         Set<Integer> mapping = new TreeSet<>(), reducing = new TreeSet<>();
         busy.forEach((worker, task) -> {
             if (task instanceof MapTask map) mapping.add(map.number());
@@ -69,6 +76,7 @@ class MyMaster extends Node<Object> {
             if (mapped.containsKey(map) || mapping.contains(map)) continue;
             return new MapTask(map, parts);
         }
+        // A reduce task needs a region of every map task.
         if (mapped.size() < maps) return null;               // the barrier
         for (int part = 0; part < parts; part++) {
             if (reduced.contains(part) || reducing.contains(part)) continue;

@@ -21,16 +21,21 @@ class MyMaster extends Node<Object> {
                 lost(from);                                  // it may have restarted
                 free.add(from);
             }
+            // A worker that was declared dead may only have been cut off.
             case Alive() when !busy.containsKey(from) -> free.add(from);
+            // A crash sends no message, so silence is the only sign of it.
             case Silent(NodeId worker) -> lost(worker);
+            // The sender is healthy. Once out of busy, its task is waiting again.
             case Failed _ -> done(from);
             case Done(MapTask task) -> {
                 done(from);
+                // The output stays on the worker's disk, so remember who has it.
                 mapped.putIfAbsent(task.number(), from);
             }
             case Done(ReduceTask task) -> {
                 done(from);
                 if (reduced.add(task.part())) {              // the first result counts
+                    // A rename is atomic, so no reader sees half a file.
                     send(user, new Rename(task.file(), "out-" + task.part()));
                     if (reduced.size() == parts) send(user, new Finished());
                 }
@@ -42,6 +47,7 @@ class MyMaster extends Node<Object> {
                     after(seconds(20), new Silent(from));
             default -> { }
         }
+        // Any message may free a worker, or make several tasks ready.
         while (reduced.size() < parts && !free.isEmpty()) {
             Task task = next();
             if (task == null) break;
@@ -59,6 +65,7 @@ class MyMaster extends Node<Object> {
 
     /** Stage 2: forgets a dead worker, and all that was lost with it. */
     void lost(NodeId worker) {
+        // Completed reduce tasks stay completed: their files are in shared storage.
         done(worker);
         free.remove(worker);
         mapped.values().removeIf(worker::equals);            // that was on its disk
@@ -66,6 +73,8 @@ class MyMaster extends Node<Object> {
 
     /** A waiting task that can start now, or null if there is none. */
     Task next() {
+        // A task is waiting unless it is completed or taken. So there is no queue to
+        // keep up to date.
         Set<Integer> mapping = new TreeSet<>(), reducing = new TreeSet<>();
         busy.forEach((worker, task) -> {
             if (task instanceof MapTask map) mapping.add(map.number());
@@ -75,9 +84,11 @@ class MyMaster extends Node<Object> {
             if (mapped.containsKey(map) || mapping.contains(map)) continue;
             return new MapTask(map, parts);
         }
+        // A reduce task needs a region of every map task.
         if (mapped.size() < maps) return null;               // the barrier
         for (int part = 0; part < parts; part++) {
             if (reduced.contains(part) || reducing.contains(part)) continue;
+            // An earlier execution may have left half a file, so use a new name.
             return new ReduceTask(part, mapped, "tmp-" + files++);
         }
         return null;

@@ -22,17 +22,23 @@ class Gossiper extends Node<Sync> {
     }
 
     void call() {
+        // Versions are enough to find the differences, and smaller than values. Death
+        // certificates count too, or peers would keep sending them.
         var versions = new TreeMap<String, Item.Version>();
         items.forEach((key, item) -> versions.put(key, item.version()));
+        // Random calls spread news in about log N rounds, and need no central node.
         send(anyPeer(), new Digest(versions));
     }
 
     void write(String key, Object value) {
+        // One above the old number beats what it replaces, whatever the clocks say. A
+        // deletion is stored too, or a peer would bring the old value back.
         Item old = items.get(key);
         items.put(key, new Item(value, old == null ? 1 : old.number() + 1, id()));
     }
 
     void compare(NodeId from, SortedMap<String, Item.Version> theirs) {
+        // Go through our own items: the digest cannot name keys that its sender lacks.
         var newer = new TreeMap<String, Item>();
         items.forEach((key, item) -> {
             Item.Version other = theirs.get(key);
@@ -40,10 +46,12 @@ class Gossiper extends Node<Sync> {
                 newer.put(key, item);
             }
         });
+        // Most calls find no difference, and should cost only the digest.
         if (!newer.isEmpty()) send(from, new Items(newer, List.of()));
     }
 
     void take(NodeId from, SortedMap<String, Item> theirs, List<String> wanted) {
+        // Compare on arrival: a client may have written while these were in flight.
         theirs.forEach((key, item) -> {
             if (item.isNewerThan(items.get(key))) items.put(key, item);
         });

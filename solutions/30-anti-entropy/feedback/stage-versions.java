@@ -26,6 +26,8 @@ class Gossiper extends Node<Sync> {
     }
 
     void write(String key, Object value) {
+        // One above the old number beats what it replaces, whatever the clocks say. A
+        // deletion is stored too, or a peer would bring the old value back.
         Item old = items.get(key);
         items.put(key, new Item(value, old == null ? 1 : old.number() + 1, id()));
     }
@@ -35,6 +37,7 @@ class Gossiper extends Node<Sync> {
     }
 
     void take(NodeId from, SortedMap<String, Item> theirs, List<String> wanted) {
+        // Compare on arrival: a client may have written while these were in flight.
         theirs.forEach((key, item) -> {
             if (item.isNewerThan(items.get(key))) items.put(key, item);
         });

@@ -1,9 +1,13 @@
 class MyBelief implements BeliefRule {
     public Belief accuse(Belief known, NodeId me) {
+        // Silence may only mean lost messages, so give the node time to refute it. Keep
+        // the incarnation: only the node itself may raise that.
         return new Belief(Status.SUSPECT, known.incarnation(), me);
     }
 
     public boolean overrides(Belief heard, Belief known) {
+        // Bad news wins, or a stale ALIVE could hide a crash. The same status is no
+        // news, and would be passed on forever.
         return heard.status().compareTo(known.status()) > 0;
     }
 

@@ -5,15 +5,19 @@ class Villain implements Adversary {
     Villain(Protocol protocol) { this.protocol = protocol; }
 
     public List<Integer> valence(int configuration) {
+        // A TreeSet keeps each value once, in increasing order.
         var values = new TreeSet<Integer>();
         var seen = new boolean[protocol.configurations().size()];
         var open = new ArrayDeque<Integer>();
         open.add(configuration);
+        // There are only two values, so the search can stop once it has both.
         while (!open.isEmpty() && values.size() < 2) {
             int c = open.removeLast();
+            // Moves can form cycles.
             if (seen[c]) continue;
             seen[c] = true;
             if (protocol.at(c).decided() >= 0) values.add(protocol.at(c).decided());
+            // Go on after a decision too: the other value may still be reachable.
             for (Protocol.Move m : protocol.at(c).moves()) open.add(m.to());
         }
         return List.copyOf(values);
@@ -23,7 +27,10 @@ class Villain implements Adversary {
         List<Protocol.Move> moves = protocol.at(configuration).moves();
         int best = -1;
         for (int i = 0; i < moves.size(); i++) {
+            // Undecided is not enough: with one value left, the outcome is settled.
             if (valence(moves.get(i).to()).size() < 2) continue;
+            // Prefer the process that has waited longest. Fixed turns would fail,
+            // because a process may have no good move when its turn comes.
             if (best < 0 || waited[moves.get(i).process()] > waited[moves.get(best).process()]) best = i;
         }
         for (int p = 0; p < 3; p++) waited[p]++;

@@ -3,28 +3,35 @@ class MyCommit extends Party {
 
     @Override protected void begin() {
         tell(new Prepare());
+        // A lost Prepare or vote must not keep the transaction open forever.
         patience(ms(100));
     }
 
     @Override protected void prepare() {
+        // One no decides the outcome, so this node need not wait to abort.
         if (finished() == null && !possible()) finish(false);
         if (finished() == null) {
             disk().write("prepared", true);     // save the promise before making it
+            // A yes is binding even after a crash, which erases unsynced writes.
             disk().sync();
             patience(ms(50));
         }
+        // Prepare may be late or repeated, so the vote must agree with any outcome.
         send(coordinator(), new Vote(finished() == null || finished()));
     }
 
     @Override protected void vote(NodeId from, boolean vote) {
         if (finished() != null) return;         // a decision is final
         if (vote) yes.add(from);
+        // Commit takes every yes, but a single no is enough to abort.
         if (vote && yes.size() < participants().size()) return;
+        // Save the decision first, so that a crash cannot erase what others have heard.
         finish(vote);
         tell(new Decision(vote));
     }
 
     @Override protected void decision(boolean commit) {
+        // The decision may arrive more than once.
         if (finished() == null) finish(commit);
     }
 
@@ -32,6 +39,7 @@ class MyCommit extends Party {
         // No node can have committed without this participant's yes.
         boolean free = !coordinates() && !disk().read("prepared", false);
         if (finished() == null && free) finish(false);
+        // An undecided node stays silent, because a guess could be wrong.
         if (finished() != null) send(from, new Decision(finished()));
     }
 
@@ -41,6 +49,7 @@ class MyCommit extends Party {
             tell(new Decision(false));
         } else {                                // it voted yes, so it can only ask
             send(coordinator(), new Question());
+            // The coordinator may be gone, and another participant may know.
             tell(new Question());
             patience(ms(50));                   // the question or answer may be lost
         }

@@ -6,19 +6,24 @@ class MyCommit extends Party {
     }
 
     @Override protected void prepare() {
+        // One no decides the outcome, so this node need not wait to abort.
         if (finished() == null && !possible()) finish(false);
+        // Prepare may be late or repeated, so the vote must agree with any outcome.
         send(coordinator(), new Vote(finished() == null || finished()));
     }
 
     @Override protected void vote(NodeId from, boolean vote) {
         if (finished() != null) return;         // a decision is final
         if (vote) yes.add(from);
+        // Commit takes every yes, but a single no is enough to abort.
         if (vote && yes.size() < participants().size()) return;
+        // Save the decision first, so that a crash cannot erase what others have heard.
         finish(vote);
         tell(new Decision(vote));
     }
 
     @Override protected void decision(boolean commit) {
+        // The decision may arrive more than once.
         if (finished() == null) finish(commit);
     }
 

@@ -1,16 +1,23 @@
 class MyCommit implements CommitRule {
     public int leader(Leader now) {
+        // matchIndex leaves out the leader.
         int servers = now.matchIndex().size() + 1;
+        // Search downward, so that the first hit is the highest.
         for (int index = now.lastIndex(); index > now.commitIndex(); index--) {
             int copies = 1;                            // the leader's own
             for (int match : now.matchIndex()) if (match >= index) copies++;
+            // More than half, so that every later majority includes a copy.
             if (copies > servers / 2) return index;
         }
+        // What is committed stays committed.
         return now.commitIndex();
     }
 
     public int follower(Follower now) {
+        // Entries beyond lastNewEntry may be another leader's, and those beyond
+        // leaderCommit may still be overwritten.
         int confirmed = Math.min(now.leaderCommit(), now.lastNewEntry());
+        // A late request must not undo a commit.
         return Math.max(now.commitIndex(), confirmed);
     }
 }

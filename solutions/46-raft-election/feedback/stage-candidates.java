@@ -39,11 +39,13 @@ class MyRaft extends Replica<MyRaft.Msg> {
     }
 
     void resetElectionTimer() {                          // stage 1, rule 2
+        // A new draw each time, or servers that split a vote would split it again.
         after(ms(150 + random().nextInt(150)), new ElectionTimeout());
     }
 
     void startElection() {                               // stage 1, rule 2
         role = Role.CANDIDATE;
+        // A new term frees everyone to vote again, and makes old votes worthless.
         currentTerm++;
         votedFor = id();
         votes.clear();

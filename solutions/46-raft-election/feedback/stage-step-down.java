@@ -39,11 +39,13 @@ class MyRaft extends Replica<MyRaft.Msg> {
     }
 
     void resetElectionTimer() {                          // stage 1, rule 2
+        // A new draw each time, or servers that split a vote would split it again.
         after(ms(150 + random().nextInt(150)), new ElectionTimeout());
     }
 
     void startElection() {                               // stage 1, rule 2
         role = Role.CANDIDATE;
+        // A new term frees everyone to vote again, and makes old votes worthless.
         currentTerm++;
         votedFor = id();
         votes.clear();
@@ -54,6 +56,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
     }
 
     void adoptTerm(int later) {                          // stage 2, rule 1
+        // A vote or a leadership holds for one term only, so both end here.
         currentTerm = later;
         votedFor = null;
         if (role == Role.LEADER) resetElectionTimer();   // a leader's timer is off
@@ -61,8 +64,10 @@ class MyRaft extends Replica<MyRaft.Msg> {
     }
 
     void onRequestVote(NodeId from, RequestVote m) {     // stage 2, rules 1 and 3
+        // One vote per term: two majorities share a voter, so only one can win.
         boolean canVote = votedFor == null || votedFor.equals(from);
         boolean granted = m.term() == currentTerm && canVote;
+        // A refusal leaves the timer alone, or a loser could delay every election.
         if (granted) {
             votedFor = from;
             resetElectionTimer();
@@ -72,6 +77,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
 
     // The winner must call leads(currentTerm): that is how the checks know who won.
     void onVote(NodeId from, Vote m) {                   // stage 2, rules 1 and 3
+        // Votes can arrive late: after the win, or in a later election.
         if (role != Role.CANDIDATE || m.term() != currentTerm || !m.granted()) return;
         votes.add(from);                                 // a duplicate counts once
         if (votes.size() <= servers().size() / 2) return;
@@ -82,9 +88,11 @@ class MyRaft extends Replica<MyRaft.Msg> {
     }
 
     void sendHeartbeats() {                              // stage 3, rule 4
+        // The timer may fire once more after this server has stepped down.
         if (role != Role.LEADER) return;
         var heartbeat = new AppendEntries(currentTerm, 0, 0, List.of(), 0);
         for (NodeId other : others()) send(other, heartbeat);
+        // Well below the election timeout, so one lost heartbeat does no harm.
         after(ms(50), new Heartbeat());
     }
 
@@ -93,6 +101,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
             send(from, new Appended(currentTerm, false, 0));
             return;
         }
+        // This term has a leader. Keep votedFor, or we could vote twice in it.
         role = Role.FOLLOWER;
         resetElectionTimer();
     }

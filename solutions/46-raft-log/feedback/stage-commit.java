@@ -39,11 +39,13 @@ class MyRaft extends Replica<MyRaft.Msg> {
     }
 
     void resetElectionTimer() {                          // stage 1, rule 2
+        // A new draw each time, or servers that split a vote would split it again.
         after(ms(150 + random().nextInt(150)), new ElectionTimeout());
     }
 
     void startElection() {                               // stage 1, rule 2
         role = Role.CANDIDATE;
+        // A new term frees everyone to vote again, and makes old votes worthless.
         currentTerm++;
         votedFor = id();
         votes.clear();
@@ -54,6 +56,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
     }
 
     void adoptTerm(int later) {                          // stage 2, rule 1
+        // A vote or a leadership holds for one term only, so both end here.
         currentTerm = later;
         votedFor = null;
         if (role == Role.LEADER) resetElectionTimer();   // a leader's timer is off
@@ -61,8 +64,10 @@ class MyRaft extends Replica<MyRaft.Msg> {
     }
 
     void onRequestVote(NodeId from, RequestVote m) {     // stage 2, rules 1 and 3
+        // One vote per term: two majorities share a voter, so only one can win.
         boolean canVote = votedFor == null || votedFor.equals(from);
         boolean granted = m.term() == currentTerm && canVote;
+        // A refusal leaves the timer alone, or a loser could delay every election.
         if (granted) {
             votedFor = from;
             resetElectionTimer();
@@ -72,6 +77,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
 
     // The winner must call leads(currentTerm): that is how the checks know who won.
     void onVote(NodeId from, Vote m) {                   // stage 2, rules 1 and 3
+        // Votes can arrive late: after the win, or in a later election.
         if (role != Role.CANDIDATE || m.term() != currentTerm || !m.granted()) return;
         votes.add(from);                                 // a duplicate counts once
         if (votes.size() <= servers().size() / 2) return;
@@ -79,6 +85,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
         leads(currentTerm);
         cancel(new ElectionTimeout());
         for (NodeId other : others()) {
+            // Start afresh: another leader may have overwritten what we knew.
             nextIndex.put(other, lastIndex() + 1);
             matchIndex.put(other, 0);
         }
@@ -86,8 +93,10 @@ class MyRaft extends Replica<MyRaft.Msg> {
     }
 
     void sendHeartbeats() {                              // stage 3, rule 4
+        // The timer may fire once more after this server has stepped down.
         if (role != Role.LEADER) return;
         for (NodeId other : others()) replicate(other);
+        // Well below the election timeout, so one lost heartbeat does no harm.
         after(ms(50), new Heartbeat());
     }
 
@@ -96,6 +105,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
             send(from, new Appended(currentTerm, false, 0));
             return;
         }
+        // This term has a leader. Keep votedFor, or we could vote twice in it.
         role = Role.FOLLOWER;
         resetElectionTimer();
         int index = m.prevLogIndex();
@@ -104,11 +114,13 @@ class MyRaft extends Replica<MyRaft.Msg> {
             if (index <= lastIndex()) continue;          // entries can arrive twice
             log.add(entry);
         }
+        // This message says nothing about our entries beyond index.
         commitUpTo(Math.min(m.leaderCommit(), index));
         send(from, new Appended(currentTerm, true, index));
     }
 
     void onAppended(NodeId from, Appended m) {           // stage 4: empty until part B
+        // A reply of an earlier term describes a log that may have changed since.
         if (role != Role.LEADER || m.term() != currentTerm) return;
         if (m.success()) {                               // a late reply lowers nothing
             matchIndex.merge(from, m.index(), Math::max);
@@ -137,6 +149,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
     }
 
     @Override protected int propose(Object command) {    // stage 1, rule 6
+        // Only the leader appends, so one server decides the order of commands.
         if (role != Role.LEADER) return 0;
         log.add(new Entry(currentTerm, command));
         for (NodeId other : others()) replicate(other);
@@ -144,6 +157,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
     }
 
     void replicate(NodeId to) {                          // stage 1, rule 6
+        // Send all that is unacknowledged, so that a heartbeat repairs any loss.
         int prev = nextIndex.get(to) - 1;
         var entries = List.copyOf(log.subList(prev, log.size()));
         send(to, new AppendEntries(currentTerm, prev, termAt(prev), entries,
@@ -160,6 +174,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
     }
 
     void commitUpTo(int index) {                         // stage 2, rule 12
+        // One at a time: the service needs every command once, and in order.
         while (commitIndex < index) {
             commitIndex++;
             commit(commitIndex, entry(commitIndex).command());

@@ -36,6 +36,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
 
     @Override protected void begin() {                   // stage 1
         var saved = disk().read("state", new State(0, null, List.of()));
+        // What this server promised still binds it after a crash.
         currentTerm = saved.term();
         votedFor = saved.votedFor();
         log.addAll(saved.log());
@@ -43,11 +44,13 @@ class MyRaft extends Replica<MyRaft.Msg> {
     }
 
     void resetElectionTimer() {                          // stage 1, rule 2
+        // A new draw each time, or servers that split a vote would split it again.
         after(ms(150 + random().nextInt(150)), new ElectionTimeout());
     }
 
     void startElection() {                               // stage 1, rule 2
         role = Role.CANDIDATE;
+        // A new term frees everyone to vote again, and makes old votes worthless.
         currentTerm++;
         votedFor = id();
         save();
@@ -59,6 +62,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
     }
 
     void adoptTerm(int later) {                          // stage 2, rule 1
+        // A vote or a leadership holds for one term only, so both end here.
         currentTerm = later;
         votedFor = null;
         save();
@@ -67,11 +71,15 @@ class MyRaft extends Replica<MyRaft.Msg> {
     }
 
     void onRequestVote(NodeId from, RequestVote m) {     // stage 2, rules 1 and 3
+        // One vote per term: two majorities share a voter, so only one can win.
         boolean canVote = votedFor == null || votedFor.equals(from);
+        // Each committed entry is on a majority, which must refuse any log that
+        // lacks it. Terms come first, since a long log may be outdated.
         int lastTerm = termAt(lastIndex());
         boolean isUpToDate = m.lastLogTerm() > lastTerm
                 || m.lastLogTerm() == lastTerm && m.lastLogIndex() >= lastIndex();
         boolean granted = m.term() == currentTerm && canVote && isUpToDate;
+        // A refusal leaves the timer alone, or a loser could delay every election.
         if (granted) {
             votedFor = from;
             save();
@@ -82,6 +90,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
 
     // The winner must call leads(currentTerm): that is how the checks know who won.
     void onVote(NodeId from, Vote m) {                   // stage 2, rules 1 and 3
+        // Votes can arrive late: after the win, or in a later election.
         if (role != Role.CANDIDATE || m.term() != currentTerm || !m.granted()) return;
         votes.add(from);                                 // a duplicate counts once
         if (votes.size() <= servers().size() / 2) return;
@@ -89,6 +98,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
         leads(currentTerm);
         cancel(new ElectionTimeout());
         for (NodeId other : others()) {
+            // Start afresh: another leader may have overwritten what we knew.
             nextIndex.put(other, lastIndex() + 1);
             matchIndex.put(other, 0);
         }
@@ -96,8 +106,10 @@ class MyRaft extends Replica<MyRaft.Msg> {
     }
 
     void sendHeartbeats() {                              // stage 3, rule 4
+        // The timer may fire once more after this server has stepped down.
         if (role != Role.LEADER) return;
         for (NodeId other : others()) replicate(other);
+        // Well below the election timeout, so one lost heartbeat does no harm.
         after(ms(50), new Heartbeat());
     }
 
@@ -106,32 +118,40 @@ class MyRaft extends Replica<MyRaft.Msg> {
             send(from, new Appended(currentTerm, false, 0));
             return;
         }
+        // This term has a leader. Keep votedFor, or we could vote twice in it.
         role = Role.FOLLOWER;
         resetElectionTimer();
         int index = m.prevLogIndex();
         if (index > lastIndex() || termAt(index) != m.prevLogTerm()) {
+            // The logs differ here, so tell the leader where to try next. Even a
+            // heartbeat is refused: it could make us commit the wrong entries.
             int mayMatch = Math.min(index - 1, lastIndex());
             send(from, new Appended(currentTerm, false, mayMatch));
             return;
         }
         for (Entry entry : m.entries()) {
             index++;
+            // A late message must not delete entries that we have acknowledged.
             if (index <= lastIndex() && termAt(index) == entry.term()) continue;
             while (lastIndex() >= index) log.removeLast();       // only on a conflict
             log.add(entry);
         }
+        // The reply promises that the entries are safe. A heartbeat adds none.
         if (!m.entries().isEmpty()) save();
+        // This message says nothing about our entries beyond index.
         commitUpTo(Math.min(m.leaderCommit(), index));
         send(from, new Appended(currentTerm, true, index));
     }
 
     void onAppended(NodeId from, Appended m) {           // stage 4: empty until part B
+        // A reply of an earlier term describes a log that may have changed since.
         if (role != Role.LEADER || m.term() != currentTerm) return;
         if (m.success()) {                               // a late reply lowers nothing
             matchIndex.merge(from, m.index(), Math::max);
             nextIndex.merge(from, m.index() + 1, Math::max);
             advanceCommitIndex();
         } else {
+            // Refusals can be late too, so never go back over what is acknowledged.
             int lowered = Math.min(nextIndex.get(from), m.index() + 1);
             nextIndex.put(from, Math.max(matchIndex.get(from) + 1, lowered));
             replicate(from);
@@ -158,6 +178,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
     }
 
     @Override protected int propose(Object command) {    // stage 1, rule 6
+        // Only the leader appends, so one server decides the order of commands.
         if (role != Role.LEADER) return 0;
         log.add(new Entry(currentTerm, command));
         save();
@@ -166,6 +187,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
     }
 
     void replicate(NodeId to) {                          // stage 1, rule 6
+        // Send all that is unacknowledged, so that a heartbeat repairs any loss.
         int prev = nextIndex.get(to) - 1;
         var entries = List.copyOf(log.subList(prev, log.size()));
         send(to, new AppendEntries(currentTerm, prev, termAt(prev), entries,
@@ -174,6 +196,8 @@ class MyRaft extends Replica<MyRaft.Msg> {
 
     void advanceCommitIndex() {                          // stage 2, rule 11
         for (int index = lastIndex(); index > commitIndex; index--) {
+            // An older entry can be overwritten even on a majority. It is safe
+            // only once an entry of this term is committed after it.
             if (termAt(index) != currentTerm) return;    // figure 8
             int copies = 1;                              // the leader's own
             for (int match : matchIndex.values()) if (match >= index) copies++;
@@ -182,6 +206,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
     }
 
     void commitUpTo(int index) {                         // stage 2, rule 12
+        // One at a time: the service needs every command once, and in order.
         while (commitIndex < index) {
             commitIndex++;
             commit(commitIndex, entry(commitIndex).command());
@@ -192,6 +217,7 @@ class MyRaft extends Replica<MyRaft.Msg> {
 
     void save() {                                        // stage 1, rules 13 and 14
         disk().write("state", new State(currentTerm, votedFor, List.copyOf(log)));
+        // Until the sync, a crash may erase the write. So save first, then send.
         disk().sync();
     }
 

@@ -6,7 +6,9 @@ class MyVersions implements Versions {
     MyVersions(String server) { this.server = server; }
 
     @Override public void write(Object value, Seen seen) {
+        // The server counts, because two writes can come with the same context.
         number++;
+        // The only customer has read the old version, so nothing of it is lost.
         versions = List.of(new Version(value, server, number, seen));
     }
 

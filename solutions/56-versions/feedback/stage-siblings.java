@@ -6,8 +6,11 @@ class MyVersions implements Versions {
     MyVersions(String server) { this.server = server; }
 
     @Override public void write(Object value, Seen seen) {
+        // The server counts, because two writes can come with the same context.
         number++;
         var kept = new ArrayList<>(versions);
+        // A writer can replace only what it had seen; the rest stay as siblings.
+        // Numbers are per server, so look up the old version's server.
         kept.removeIf(old -> seen.of(old.server()) >= old.number());
         kept.add(new Version(value, server, number, seen));
         versions = List.copyOf(kept);

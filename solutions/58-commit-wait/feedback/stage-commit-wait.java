@@ -10,9 +10,11 @@ class MyLeader extends GroupLeader {
     }
 
     @Override protected void commit(String transaction, List<Long> prepared) {
+        // The start rule: only latest() is never behind the true time.
         long stamp = latest();
         coming.put(transaction, stamp);
         mine.add(transaction);
+        // Time passing does not call look(), so ask for a call when the wait ends.
         lookAgain(stamp - earliest());
     }
 
@@ -30,6 +32,8 @@ class MyLeader extends GroupLeader {
         for (String transaction : List.copyOf(mine)) {
             long stamp = coming.get(transaction);
             if (earliest() <= stamp) continue;     // the commit wait
+            // The timestamp has certainly passed, so any transaction that begins
+            // after a client learns of this one gets a larger timestamp.
             mine.remove(transaction);
             coming.remove(transaction);
             release(transaction, stamp);

@@ -5,18 +5,23 @@ class MyLeader extends GroupLeader {
     final List<Read> reads = new ArrayList<>();    // stage 3: not answered yet
 
     @Override protected long prepare(String transaction) {
+        // Later than all that is visible here; more would only prolong the wait.
         return latest();
     }
 
     @Override protected void commit(String transaction, List<Long> prepared) {
+        // The start rule: only latest() is never behind the true time.
         long stamp = latest();
+        // Each participant relies on a timestamp no smaller than its promise.
         for (long promise : prepared) stamp = Math.max(stamp, promise);
         coming.put(transaction, stamp);
         mine.add(transaction);
+        // Time passing does not call look(), so ask for a call when the wait ends.
         lookAgain(stamp - earliest());
     }
 
     @Override protected void committed(String transaction, long stamp) {
+        // The coordinator has already waited for this timestamp to pass.
         release(transaction, stamp);
     }
 
@@ -29,6 +34,8 @@ class MyLeader extends GroupLeader {
         for (String transaction : List.copyOf(mine)) {
             long stamp = coming.get(transaction);
             if (earliest() <= stamp) continue;     // the commit wait
+            // The timestamp has certainly passed, so any transaction that begins
+            // after a client learns of this one gets a larger timestamp.
             mine.remove(transaction);
             coming.remove(transaction);
             release(transaction, stamp);

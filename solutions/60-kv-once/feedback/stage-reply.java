@@ -4,12 +4,16 @@ class MyStore extends RaftReplica {
 
     @Override protected void request(NodeId client, Object request) {
         if (!(request instanceof ClientRequest(int number, Call what))) return;
+        // Only propose: the entry may still be lost with its leader. Reads go through
+        // the log too, because a leader may have been deposed without knowing it.
         int index = propose(new Wanted(client, number, what));
+        // A refusal lets the client try another server without a timeout.
         if (index == 0) send(client, new NotLeader(number));
     }
 
     @Override protected void applied(int index, Object command) {
         if (!(command instanceof Wanted(NodeId client, int number, Call what))) return;
+        // The entry is committed, so every server executes it in the same order.
         send(client, new ClientReply(number, execute(what)));
     }
 
