@@ -109,7 +109,7 @@ record Causes(Service run) {
         replies.forEach(reply -> latest.put(reply.from(), reply));
         for (Event reply : latest.values()) {
             int of = Service.epoch(reply);
-            found = found.because(reply, of == epoch ? "" : "This reply is for epoch " + of + ", not " + epoch + ".");
+            found = found.because(reply, of == epoch ? "" : "This reply says nothing about epoch " + epoch + ".");
         }
         return found;
     }

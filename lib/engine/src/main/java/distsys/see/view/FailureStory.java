@@ -61,7 +61,7 @@ final class FailureStory {
         var lines = new ArrayList<String>();
         for (Entry entry : entries) {
             String head = lines.size() + 1 + ". " + (entry.time().isEmpty() ? "" : entry.time() + ": ") + entry.sentence();
-            lines.add(String.join("\n     ", Stream.of(head, entry.detail(), entry.remark()).filter(part -> !part.isEmpty()).toList()));
+            lines.add(String.join("\n     ", Stream.of(head, entry.remark(), entry.detail()).filter(part -> !part.isEmpty()).toList()));
         }
         lines.add("✗ " + ending);
         return String.join("\n", lines);
@@ -76,7 +76,7 @@ final class FailureStory {
                     .map(one -> " data-step=\"" + one.index + (entry.effects().isOfAnswer ? "\" data-yours" : "\"")).orElse("");
             out.append("<li" + link + ">").append(span("float:right;margin-left:8px;" + MUTED, entry.time()))
                     .append(span(step.isFault() || step.kind() == Kind.DROP ? RED : "", entry.sentence()))
-                    .append(span("display:block;" + MUTED, entry.detail())).append(span("display:block;font-weight:600", entry.remark()))
+                    .append(span("display:block;font-weight:600", entry.remark())).append(span("display:block;" + MUTED, entry.detail()))
                     .append("</li>");
         }
         return out + "</ol>" + span("display:block;margin:4px 0 8px;font-weight:600;" + RED, "✗ " + ending) + "</div>";

@@ -7,6 +7,7 @@ import distsys.trace.Plural;
 import distsys.trace.Times;
 import distsys.trace.TraceDetails;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -17,6 +18,8 @@ import java.util.stream.Stream;
 final class StepText {
 
     private static final int MOST_MESSAGES = 3, MOST_CALLS = 3, MOST_CHANGES = 6, MOST_EVENTS = 3;
+    /** In characters. */
+    private static final int LONGEST_DETAIL = 320;
     private static final long MILLISECOND = 1_000_000;
 
     private final Playback run;
@@ -122,7 +125,16 @@ final class StepText {
         if (effects.isOfAnswer && calls.isEmpty()) parts.addAll(timers(effects));
         boolean isIgnored = effects.isOfAnswer && effects.step.kind() != Kind.START && effects.step.sent.isEmpty()
                 && effects.toItself.isEmpty();
-        return parts.isEmpty() && isIgnored ? "sent nothing" : String.join(" · ", parts);
+        return parts.isEmpty() && isIgnored ? "sent nothing" : brief(parts);
+    }
+
+    /** Drops the longest parts until the rest can be read at a glance. The first stays, and the debugger has them all. */
+    private static String brief(List<String> parts) {
+        var kept = new ArrayList<>(parts);
+        while (kept.size() > 2 && String.join("", kept).length() > LONGEST_DETAIL) {
+            kept.remove(kept.lastIndexOf(Collections.max(kept.subList(1, kept.size()), Comparator.comparingInt(String::length))));
+        }
+        return String.join(" · ", kept) + (kept.size() < parts.size() ? " · …" : "");
     }
 
     private static String call(Evidence.Call call) {
@@ -144,7 +156,8 @@ final class StepText {
             if (step.kind() == Kind.START && !isOnDisk || hasOwn && inherited.contains(field)) return;
             String before = write.before() == null ? null : write.before().get(field);
             for (String change : ValueText.changes(Template.spelled(field), before, write.after().get(field))) {
-                int inMemory = isOnDisk ? all.indexOf(change.replaceFirst("^[^:]*\\.", "")) : -1;
+                boolean isDurable = isOnDisk && !write.after().get(field).contains(" (not synced");
+                int inMemory = isDurable ? all.indexOf(change.replaceFirst("^[^:]*\\.", "")) : -1;
                 if (inMemory < 0) all.add(change);
                 else all.set(inMemory, all.get(inMemory) + " (also on disk)");
             }

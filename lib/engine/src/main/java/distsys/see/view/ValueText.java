@@ -59,7 +59,11 @@ final class ValueText {
         String note = now.text().equals(after) ? "" : " (not synced)";
         if (old == null) return List.of(field + " = " + of(now.text()) + note);
         if (old.text().equals(now.text())) return List.of(field + (note.isEmpty() ? " synced" : note));
-        return differences(field, old, now, 0).stream().map(change -> change + note).toList();
+        var changes = new ArrayList<>(differences(field, old, now, 0));
+        // An earlier write of the same step may have synced some of the parts.
+        if (changes.size() == 1) changes.set(0, changes.getFirst() + note);
+        else if (!note.isEmpty()) changes.add("the last write of " + field + " was not synced");
+        return changes;
     }
 
     private static List<String> differences(String field, Value old, Value now, int depth) {
