@@ -34,7 +34,10 @@ export class RunPanel {
     const { player, changer } = this.place.querySelector('.ds-view') ?? {};
     player?.play(false);
     if (isWanted && player?.film !== player?.original) changer.retreat(1);
+    // A story that is too long for its panel shows its end, which is where it went wrong.
+    const story = isWanted && (this.place.querySelector('.ds-call-table') ?? this.place.querySelector('.ds-lead-up'));
     this.place.scrollTop = 0;
+    if (story) this.place.scrollTop = story.getBoundingClientRect().bottom - this.place.getBoundingClientRect().bottom;
   }
 
   expand(isWanted) {
@@ -83,6 +86,7 @@ export class RunPanel {
     if (this.place.querySelector('.ds-room')) return;  // an outage has no decisive step, so lit lines would blame an arbitrary method
     const view = this.place.querySelector('.ds-view'), calls = this.place.querySelector('distsys-live[name^=calls]');
     if (view && !view.player) await new Promise(ready => view.addEventListener('ds-ready', ready, { once: true }));
+    if (view?.isConnected && this.isTelling) this.tell(true);  // its steps have become buttons, which are taller
     if (view?.fetchCode) {
       const last = [...view.querySelectorAll('[data-yours]')].at(-1);
       await (last ? view.player.explain(Number(last.dataset.step)) : view.player.showCode());

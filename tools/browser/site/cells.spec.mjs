@@ -137,7 +137,7 @@ test('a learner edits, runs and shares the cells of a lesson', async ({ page }) 
     await expect(verdictOf(page)).toContainText('Stage 1: not yet');
     await expect(screen.locator('.ex-hints')).toContainText('Hint 1 of');
     await expect(lit.filter({ hasText: 'void receive' })).toContainText('from = ');
-    await expectSeen(screen.locator('.ds-lead-up li').first());
+    await expectSeen(screen.locator('.ds-lead-up li').last());
     await expectAccessible(screen);
     await screen.locator('.ds-lead-up button').first().click();
     await expect(lit.filter({ hasText: 'void start' })).toHaveCount(1);

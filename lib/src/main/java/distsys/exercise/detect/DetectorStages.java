@@ -174,8 +174,8 @@ final class DetectorStages {
     /** A fixed timeout never looks at the gaps, so without this check, wrong ones would show only after the next stage's correct edit. */
     @Property(kind = Kind.SAFETY, points = 0, hints = {
             "Look at what each call of `heartbeat` adds to `gaps`.",
-            "A gap is the time between this heartbeat and the previous one.",
-            "In `heartbeat`, add `now.steady() - last` first, and only then update `last`."})
+            "A gap is the time between this heartbeat and the previous one, so the first heartbeat adds none.",
+            "In `heartbeat`, add `now.steady() - last` if `last >= 0`, and only then update `last`."})
     @DisplayName("The recorded gaps are the times between heartbeats")
     void recordsGaps(Trials<Detector> trials) {
         trials.each(trial -> {
@@ -184,9 +184,11 @@ final class DetectorStages {
             long last = trial.lastCall();
             String gaps = trial.field("gaps");
             // Other designs may keep other units, or an array with unused places.
-            if (!gaps.matches("\\[((0|-\\d+|1[012][02]0)(, |])){2,3}")) return;
+            boolean hasNoGap = gaps.matches("\\[((0|-\\d+|1[012][02]0)(, |])){2,3}");
+            boolean beginsTooEarly = gaps.matches("\\[-?\\d+, 100, 120]");
+            if (!hasNoGap && !beginsTooEarly) return;
             throw broken("The gaps are wrong.", "Heartbeats arrived at 1,000, 1,100 and 1,220 ms.").expected("[100, 120]", gaps)
-                    .becauseOfCall(last, "This heartbeat came 120 ms after the previous one.");
+                    .becauseOfCall(last, "Three heartbeats have two gaps between them: 100 and 120 ms.");
         });
     }
 }

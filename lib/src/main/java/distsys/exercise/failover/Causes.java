@@ -9,6 +9,7 @@ import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Times;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -59,6 +60,10 @@ record Causes(Service run) {
         Event heard = lastSign(old, begun.time());
         String silence = silence(primary, heard, begun);
         if (old != null) {
+            Event latest = first(run.orders.reversed(), e -> e.type().equals("Promote") && e.seq() < begun.seq());
+            if (latest != null && latest.to().index() != primary && Service.epoch(latest) == old.epoch()) {
+                found = found.because(latest, "Your controller also promotes " + latest.to() + " for epoch " + old.epoch() + ".");
+            }
             found = found.because(lastSign(run.before(old.event().time()), old.event().time()), "")
                     .because(promotion(old), "n" + primary + " is the primary from here on.").because(old.event(), "");
         }
@@ -104,9 +109,13 @@ record Causes(Service run) {
         return found.overdue(since, run.trace.end(), "no write was acknowledged").because(promotion(lead), "");
     }
 
-    private static Violation withLatest(Violation found, List<Event> replies, int epoch) {
+    /** Each server's latest reply. A repeat that changed nothing says less than the one that the controller has stored. */
+    private Violation withLatest(Violation found, List<Event> replies, int epoch) {
         var latest = new TreeMap<NodeId, Event>();
-        replies.forEach(reply -> latest.put(reply.from(), reply));
+        for (Event reply : replies) {
+            boolean isIgnored = run.trace.changes().getOrDefault(reply.seq(), Map.of()).isEmpty();
+            latest.merge(reply.from(), reply, (old, _) -> isIgnored && Service.epoch(old) == Service.epoch(reply) ? old : reply);
+        }
         for (Event reply : latest.values()) {
             int of = Service.epoch(reply);
             found = found.because(reply, of == epoch ? "" : "This reply says nothing about epoch " + epoch + ".");

@@ -153,6 +153,7 @@ final class LeadUp {
             Effects best = candidates.stream().min(Comparator.comparingDouble(this::score)).orElseThrow();
             if (score(best) > horizon) return;
             candidates.remove(best);
+            if (best.step.kind() == Kind.CUT) candidates.removeIf(one -> one.step.kind() == Kind.CUT && one.step.time == best.step.time);
             choose(best);
         }
     }

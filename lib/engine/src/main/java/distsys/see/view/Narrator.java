@@ -115,7 +115,7 @@ final class Narrator {
     private String inNetwork(Step step) {
         Event e = step.event;
         return switch (e.kind()) {
-            case CUT -> "A partition " + (e.payload().contains("/>") ? "blocked messages from " : "separated ") + sides(e.payload());
+            case CUT -> "A partition " + effectOf(e.payload());
             case HEAL -> "The partition healed";
             case DROP -> quoted(run.label(e.payload())) + " from " + e.from() + " to " + e.to() + " was lost" + reason(step.message);
             default -> fault(e);
@@ -131,6 +131,10 @@ final class Narrator {
             case "Weather" -> begins ? "The network became unreliable" : "The network recovered";
             default -> "The fault " + quoted(Shorthand.cut(Words.fault(e.type()))) + (begins ? " began" : " ended") + where;
         };
+    }
+
+    static String effectOf(String partition) {
+        return (partition.contains("/>") ? "blocked messages from " : "separated ") + sides(partition);
     }
 
     /** {@code A and B from C}, or {@code A to B} if the partition works one way. */

@@ -51,6 +51,7 @@ final class StepText {
             Event e = step.event;
             return ValueText.of(e.payload()) + " from " + e.from() + " to " + e.to() + " was lost" + Narrator.reason(step.message) + ".";
         }
+        if (step.kind() == Kind.CUT) return partition(step) + recovery(step);
         if (!step.kind().runsHandler()) return step.sentence + recovery(step);
         var deeds = new ArrayList<String>();
         // The timers by which the check's own nodes follow their script mean nothing to a learner.
@@ -94,6 +95,14 @@ final class StepText {
         return Narrator.names(flights.stream().map(Flight::to).toList());
     }
 
+    /** A check may isolate a node by cutting its links one by one, and a single one of those cuts would mislead. */
+    private String partition(Step cut) {
+        List<String> cuts = run.steps.stream()
+                .filter(one -> one.kind() == Kind.CUT && one.time == cut.time && recovery(one).equals(recovery(cut)))
+                .map(one -> Narrator.effectOf(one.event.payload())).distinct().toList();
+        return "A partition " + Narrator.list(cuts) + ".";
+    }
+
     /** When a fault ended, unless the story has that step too. */
     private String recovery(Step fault) {
         Kind kind = switch (fault.kind()) {
@@ -103,7 +112,7 @@ final class StepText {
             default -> null;
         };
         String verb = kind == Kind.HEAL ? "healed" : kind == Kind.RESTART ? "restarted" : "resumed";
-        return run.steps.subList(fault.index, end).stream()
+        return run.steps.subList(Math.min(fault.index, end), end).stream()
                 .filter(one -> one.kind() == kind && Objects.equals(one.node(), fault.node()))
                 .filter(one -> !one.partitions.contains(fault.event.payload())).findFirst().filter(one -> !story.contains(one))
                 .map(one -> " It " + verb + " at " + time(one.time) + ".").orElse("");
