@@ -27,8 +27,8 @@ test('every picture is drawn, and every widget goes live', async ({ page }) => {
     if (hasDiagram) await expect(output.locator('.ds-trace svg').first()).toBeVisible();
     if (hasView) {
       await expect(output.locator('svg.ds-stage').first()).toBeAttached();
-      // The view in a grader's report shows its stage; another may begin with its still picture.
-      await expect(output.locator(hasDiagram ? 'svg.ds-stage' : 'svg.ds-stage:visible, img:visible').first()).toBeVisible();
+      // The view in a grader's report begins with its story; another with its stage or its still picture.
+      await expect(output.locator(hasDiagram ? '.ds-lead-up button' : 'svg.ds-stage:visible, img:visible').first()).toBeVisible();
     }
     // A scene's player takes the place of its still.
     if (html(cell).includes('class="ds-scene ') && html(cell).includes('<script>')) {

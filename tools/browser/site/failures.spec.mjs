@@ -22,7 +22,7 @@ test('a plain class gets what was expected, and a table of calls that lead to th
   await expectSeen(row.getByRole('button', { name: /vote\(Ballot/ }));
   await expect(page.locator('.cm-line.ex-ran').first()).toContainText('vote(');
   await expectAccessible(page.locator('.ex-result'));
-  await press(page, 'Step through');
+  await press(page.locator('.ex-run'), 'Step through');
   await expect(row).toBeHidden();
   await press(page, 'Back to the story');
   await row.getByRole('button').click();

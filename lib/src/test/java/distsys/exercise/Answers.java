@@ -71,10 +71,13 @@ public final class Answers {
                         + " with @Mutants(\"" + exercise.id() + "\") beside the tests"));
     }
 
-    /** The mutants and the other classes in their file, by simple name. */
+    /** The mutants and the other classes in their file, and those in {@code …StageMutants} if there is such a file, by simple name. */
     public static Map<String, Class<?>> beside(Exercise exercise) {
         var all = new TreeMap<String, Class<?>>();
-        for (Class<?> type : holder(exercise).getDeclaredClasses()) all.put(type.getSimpleName(), type);
+        Class<?> holder = holder(exercise);
+        var forStages = ReflectionSupport.tryToLoadClass(holder.getName().replaceFirst("Mutants$", "StageMutants")).toOptional();
+        Stream.concat(Stream.of(holder), forStages.stream()).flatMap(file -> Stream.of(file.getDeclaredClasses()))
+                .forEach(type -> all.put(type.getSimpleName(), type));
         return all;
     }
 

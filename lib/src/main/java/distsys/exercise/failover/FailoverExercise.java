@@ -305,7 +305,8 @@ public final class FailoverExercise implements Exercise {
         String since = old == null ? "the start" : "its promotion at " + Times.text(run.ordered(old));
         Violation found = broken("A failover begins too soon.", "At " + Times.text(begun.time()) + ", your controller began to replace n"
                 + primary + ". Since " + since + ", it had never been silent for longer than PATIENCE.")
-                .expected("a silence of over " + Times.text(Controller.PATIENCE), "none over " + Times.text(silence)).upTo(run.trace, begun);
+                .expected("a silence of over " + Times.text(Controller.PATIENCE), "none over " + Times.text(silence))
+                .upTo(run.trace, begun);
         throw new Causes(run).ofHaste(found, old, begun);
     }
 }
