@@ -26,7 +26,7 @@ record Causes(Service run) {
                 .because(lead.event(), "The new primary lacks " + write + ".");
     }
 
-    /** The beginning of a failover, each server's latest reply, and the promotion. */
+    /** The beginning of a failover, one reply of each server, and the promotion. */
     Violation ofChoice(Violation found, Lead lead) {
         Event promotion = promotion(lead);
         if (promotion == null) return found;

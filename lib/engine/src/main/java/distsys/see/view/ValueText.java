@@ -60,9 +60,9 @@ final class ValueText {
         if (old == null) return List.of(field + " = " + of(now.text()) + note);
         if (old.text().equals(now.text())) return List.of(field + (note.isEmpty() ? " synced" : note));
         var changes = new ArrayList<>(differences(field, old, now, 0));
-        // An earlier write of the same step may have synced some of the parts.
+        // An earlier write of the same step may have synced some of the parts. The note comes first, since a long list loses its end.
         if (changes.size() == 1) changes.set(0, changes.getFirst() + note);
-        else if (!note.isEmpty()) changes.add("the last write of " + field + " was not synced");
+        else if (!note.isEmpty()) changes.addFirst("the last write of " + field + " was not synced");
         return changes;
     }
 
