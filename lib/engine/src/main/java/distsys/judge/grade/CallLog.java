@@ -29,7 +29,7 @@ final class CallLog {
     }
 
     /**
-     * Makes a call, and returns its result. Values become texts at once, since the answer may change them later.
+     * Makes a call, and returns its result. Values become texts immediately, since the answer may change them later.
      *
      * @param target null for a constructor
      */

@@ -31,7 +31,6 @@ final class LeadUp {
     private static final double IF_FAULT = -1.5, IF_LOSS = -1, IF_NOT_THE_ANSWER = 1, IF_ROUTINE = 1.5, PER_REPEAT = 1.2;
     /** These are mentioned with the step that sent the message, began the fault or failed. */
     private static final Set<Kind> TOLD_ELSEWHERE = Set.of(Kind.DROP, Kind.HEAL, Kind.CALM, Kind.FAIL);
-    private static final Set<Kind> OUTAGES = Set.of(Kind.CRASH, Kind.CUT, Kind.PAUSE);
 
     /** Up to the failure. */
     final List<Effects> steps;
@@ -130,7 +129,7 @@ final class LeadUp {
         int faults = 0;
         for (Effects one : steps.reversed()) {
             Step step = one.step;
-            if (OUTAGES.contains(step.kind())) approach(step, ANY_FAULT + faults++);
+            if (Request.OUTAGES.contains(step.kind())) approach(step, ANY_FAULT + faults++);
             double here = distance[step.index];
             approach(step.cause, here + (one.isIdle() ? PAST_IDLE : CAUSE));
             boolean saysLittle = one.isRoutine() || step.kind() == Kind.DROP;
@@ -164,7 +163,7 @@ final class LeadUp {
 
     private double score(Effects one) {
         Step step = one.step;
-        boolean isFault = OUTAGES.contains(step.kind()) || step.kind() == Kind.RESTART;
+        boolean isFault = Request.OUTAGES.contains(step.kind()) || step.kind() == Kind.RESTART;
         boolean loses = step.sent.stream().anyMatch(flight -> flight.loss != null && flight.matters() && flight.end.index < steps.size());
         double repetition = PER_REPEAT * repeats.getOrDefault(one.shape(), 0) * (isFault || one.isRoutine() ? 2 : 1);
         return distance[step.index] + repetition + (isFault ? IF_FAULT : one.isOfAnswer ? 0 : IF_NOT_THE_ANSWER) + (loses ? IF_LOSS : 0)

@@ -23,7 +23,7 @@ final class Request {
     static final int MOST_NUMBERS = 12, MOST_NODES = 9, MOST_ARROWS = 22;
     /** How many steps before a violation are looked at. */
     private static final int LOOK_BACK = 2_000;
-    private static final Set<Kind> OUTAGES = Set.of(Kind.CRASH, Kind.CUT, Kind.PAUSE);
+    static final Set<Kind> OUTAGES = Set.of(Kind.CRASH, Kind.CUT, Kind.PAUSE);
 
     /** One number: a fault, or like messages. */
     static final class Number {

@@ -51,7 +51,7 @@ final class StepText {
             Event e = step.event;
             return ValueText.of(e.payload()) + " from " + e.from() + " to " + e.to() + " was lost" + Narrator.reason(step.message) + ".";
         }
-        if (step.kind() == Kind.CUT) return partition(step) + recovery(step);
+        if (step.kind() == Kind.CUT) return partition(step);
         if (!step.kind().runsHandler()) return step.sentence + recovery(step);
         var deeds = new ArrayList<String>();
         // The timers by which the check's own nodes follow their script mean nothing to a learner.
@@ -97,10 +97,11 @@ final class StepText {
 
     /** A check may isolate a node by cutting its links one by one, and a single one of those cuts would mislead. */
     private String partition(Step cut) {
+        String healing = recovery(cut);
         List<String> cuts = run.steps.stream()
-                .filter(one -> one.kind() == Kind.CUT && one.time == cut.time && recovery(one).equals(recovery(cut)))
+                .filter(one -> one.kind() == Kind.CUT && one.time == cut.time && recovery(one).equals(healing))
                 .map(one -> Narrator.effectOf(one.event.payload())).distinct().toList();
-        return "A partition " + Narrator.list(cuts) + ".";
+        return "A partition " + Narrator.list(cuts) + "." + healing;
     }
 
     /** When a fault ended, unless the story has that step too. */
@@ -164,8 +165,9 @@ final class StepText {
             boolean isOnDisk = Template.isOnDisk(field);
             if (step.kind() == Kind.START && !isOnDisk || hasOwn && inherited.contains(field)) return;
             String before = write.before() == null ? null : write.before().get(field);
-            for (String change : ValueText.changes(Template.spelled(field), before, write.after().get(field))) {
-                boolean isDurable = isOnDisk && !write.after().get(field).contains(" (not synced");
+            String after = write.after().get(field);
+            boolean isDurable = isOnDisk && !after.contains(" (not synced");
+            for (String change : ValueText.changes(Template.spelled(field), before, after)) {
                 int inMemory = isDurable ? all.indexOf(change.replaceFirst("^[^:]*\\.", "")) : -1;
                 if (inMemory < 0) all.add(change);
                 else all.set(inMemory, all.get(inMemory) + " (also on disk)");
