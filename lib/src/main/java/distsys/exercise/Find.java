@@ -1,0 +1,31 @@
+package distsys.exercise;
+
+import distsys.trace.Event;
+import distsys.trace.Trace;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Searches for the events of a failure's story, in linear time. Each returns null if nothing matches, which
+ * {@link distsys.judge.grade.Violation#because} ignores.
+ */
+public final class Find {
+
+    private Find() {}
+
+    public static <T> T first(List<T> all, Predicate<? super T> test) {
+        return all.stream().filter(test).findFirst().orElse(null);
+    }
+
+    public static Event first(Trace trace, Predicate<Event> test) {
+        return first(trace.events(), test);
+    }
+
+    public static <T> T last(List<T> all, Predicate<? super T> test) {
+        return first(all.reversed(), test);
+    }
+
+    public static Event last(Trace trace, Predicate<Event> test) {
+        return last(trace.events(), test);
+    }
+}
