@@ -63,6 +63,12 @@ async function guess(form, option) {
   lock(form, locked(await progress(), form) ?? option);  // another tab may have been first
 }
 
+/** The option may be the last line on the screen, and the feedback is below it. */
+function choose(form, option) {
+  guess(form, option);
+  form.querySelector('.note').scrollIntoView({ block: 'nearest' });
+}
+
 export async function showGuesses() {
   const all = await progress();
   for (const form of forms.filter(one => !one.querySelector(':disabled'))) {
@@ -78,7 +84,7 @@ for (const form of forms) {
   form.addEventListener('pointerdown', () => { isMoving = false; });
   form.addEventListener('keydown', ({ key, target }) => {
     isMoving = key.startsWith('Arrow');
-    if (key === 'Enter' || key === ' ') guess(form, target);
+    if (key === 'Enter' || key === ' ') choose(form, target);
   });
-  form.addEventListener('click', ({ target }) => target.matches('input') && !isMoving && guess(form, target));
+  form.addEventListener('click', ({ target }) => target.matches('input') && !isMoving && choose(form, target));
 }

@@ -21,7 +21,6 @@ test('a guess opens its result, is locked, and is still there after a reload', a
   await expect(page.locator('.result > summary').first()).toHaveText(`Answer to: ${QUESTION}`);
   await expect(page.getByText('The program on one machine is a'), 'the teaching after the answer').toBeVisible();
   await guess.getByLabel('11').click();
-  await guess.scrollIntoViewIfNeeded();
   await expectSeen(guess.getByText('You said 11, but the answer is: 2.'));
   await expect(guess.getByLabel('20')).toBeDisabled();
   await expectSavedGuess(page, '11');
@@ -31,6 +30,7 @@ test('a guess opens its result, is locked, and is still there after a reload', a
 
   const callers = page.locator('.guess', { hasText: 'Which caller times out?' }), explanation = page.getByText('Bob gives up at 80 ms');
   await expect(explanation).toBeHidden();
+  await callers.getByLabel('Bob').evaluate((option) => option.scrollIntoView({ block: 'end' }));
   await callers.getByLabel('Bob').click();
   await expectSeen(callers.getByText('You said Bob, and that is right.'));
   await expect(explanation).toBeVisible();
