@@ -16,7 +16,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +45,9 @@ final class Gallery {
             try {
                 JsonNode request = JSON.readTree(line);
                 out.println(request.has("gallery") ? JSON.writeValueAsString(reply(request)) : Responders.answer(line));
-            } catch (IOException | ClassNotFoundException | RuntimeException | LearnersFault problem) {
+            } catch (LearnersFault problem) {
+                out.println(Responders.problem(problem.getMessage()));
+            } catch (IOException | ClassNotFoundException | RuntimeException problem) {
                 out.println(Responders.problem(problem.toString()));
             }
         }
@@ -80,7 +81,7 @@ final class Gallery {
 
     private static Answer load(Exercise exercise, String name) throws IOException, ClassNotFoundException {
         Class<?> mutant = Answers.beside(exercise).get(name);
-        String source = mutant != null ? ProbedMutants.source(mutant) : Files.readString(file(exercise, name));
+        String source = mutant != null ? ProbedMutants.source(mutant) : Reference.text(file(exercise, name));
         // An incident's mutants use the exercise's own object, which a copy of their package would not recognize.
         Class<?> type = mutant == null ? compiled(exercise, source)
                 : exercise.decisiveProperty().isEmpty() ? ProbedMutants.copy(mutant, exercise) : mutant;

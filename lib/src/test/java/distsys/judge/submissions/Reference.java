@@ -1,5 +1,7 @@
 package distsys.judge.submissions;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -7,6 +9,11 @@ import java.util.List;
 public final class Reference {
 
     private Reference() {}
+
+    /** A Java file's text, in any encoding that the grader reads. */
+    public static String text(Path file) throws IOException {
+        return JavaFiles.text(Files.readAllBytes(file));
+    }
 
     /** The source of the cells that hold a solution. */
     public static String source(Path notebook) {

@@ -65,6 +65,16 @@ class FailureStoryTest {
         assertFalse(view.html().contains("<b>"), "a learner's values stay text");
     }
 
+    @Test void simultaneousPartitionsAreEachToldOnce() {
+        Trace trace = cluster(3, Pair::new).latency(constant(ms(5))).partition(ms(40), ms(80), 1).partition(ms(40), ms(90), 2)
+                .run(ms(120)).trace();
+        List<Event> cuts = trace.ofKind(Kind.CUT);
+        for (var named : List.of(Map.<Long, String>of(), Map.of(cuts.getFirst().seq(), "", cuts.getLast().seq(), ""))) {
+            String story = failing(trace, trace.ofKind(Kind.DELIVER).getLast(), named, null).storyText();
+            for (String healing : List.of("healed at 80 ms", "healed at 90 ms")) assertEquals(2, story.split(healing).length, story);
+        }
+    }
+
     @Test void aRunWithTooManyNodesToDrawStillHasItsStory() {
         Trace trace = withCrash(View.MOST_NODES + 1);
         assertTrue(failing(trace, trace.ofKind(Kind.DELIVER).getLast(), Map.of(), null).html().contains("n1 crashed"));

@@ -51,8 +51,6 @@ final class CheckedRun implements Experiment {
     private int place = -1;
     /** Null until it is needed. */
     private Called called;
-    /** Null unless the run has already been repeated, and gave an illustration. */
-    private Supplier<Shown> illustrated;
     private Clues clues = Clues.NONE;
     /** The trial, repeated without changes; null until it is needed. */
     private Tap repeated;
@@ -97,7 +95,7 @@ final class CheckedRun implements Experiment {
         try {
             Tap tap = new CheckedRun(answer, scope, f.on(scope.run(0), null), title).judge(List.of());
             var run = new CheckedRun(answer, scope, f.on(scope.run(0), tap.shown), title);
-            run.illustrated = tap.illustration;
+            run.repeated = tap;
             return run;
         } catch (RuntimeException | Steps.StepsExhausted e) {       // it may need all of its runs; the verdict stands without a picture
             return new CheckedRun(answer, scope, f, title);
@@ -211,7 +209,7 @@ final class CheckedRun implements Experiment {
     private String illustration() {
         if (finding.told() == null || !scope.isOfStage() && !answer.hasDecisiveProperty()) return "";
         try {
-            Supplier<Shown> picture = illustrated != null ? illustrated : repeated().illustration;
+            Supplier<Shown> picture = repeated().illustration;
             return picture == null ? "" : picture.get().html();
         } catch (RuntimeException | Steps.StepsExhausted e) {       // the verdict stands without a picture
             return "";

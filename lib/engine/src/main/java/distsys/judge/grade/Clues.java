@@ -1,5 +1,6 @@
 package distsys.judge.grade;
 
+import distsys.see.text.Handlers;
 import distsys.see.view.Evidence.Overdue;
 import distsys.trace.Event;
 import distsys.trace.Kind;
@@ -8,7 +9,6 @@ import distsys.trace.TraceDetails;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -23,7 +23,6 @@ import java.util.stream.Stream;
  */
 record Clues(Map<Long, String> events, Map<Long, String> calls, Overdue overdue, List<Event> rest, Map<Long, Long> due) {
 
-    private static final Set<Kind> EFFECTS = Set.of(Kind.SEND, Kind.SET, Kind.CANCEL, Kind.LOG, Kind.SYNC);
     static final Clues NONE = new Clues(Map.of(), Map.of(), null, List.of(), Map.of());
 
     Clues withEvent(long event, String remark) {
@@ -40,7 +39,7 @@ record Clues(Map<Long, String> events, Map<Long, String> calls, Overdue overdue,
 
     /** Keeps what a story needs of the events that a violation cuts off. */
     Clues withRest(List<Event> cutOff) {
-        List<Event> remaining = cutOff.stream().takeWhile(e -> EFFECTS.contains(e.kind())).toList();
+        List<Event> remaining = cutOff.stream().takeWhile(e -> Handlers.EFFECTS.contains(e.kind())).toList();
         var fired = new TreeMap<Long, Long>();
         for (Event e : cutOff) {
             if (e.kind() == Kind.FIRE && e.cause() < cutOff.getFirst().seq() + remaining.size()) fired.put(e.cause(), e.time());

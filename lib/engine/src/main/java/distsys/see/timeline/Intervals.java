@@ -1,6 +1,7 @@
 package distsys.see.timeline;
 
 import distsys.model.NodeId;
+import distsys.see.text.Handlers;
 import distsys.see.text.Value;
 import distsys.see.text.Words;
 import distsys.see.view.Memory;
@@ -23,7 +24,6 @@ final class Intervals {
 
     /** The end of a bar that is still open when the run ends. */
     static final long OPEN = Long.MAX_VALUE;
-    private static final Set<Kind> INSIDE_A_STEP = Set.of(Kind.SEND, Kind.SET, Kind.CANCEL, Kind.LOG, Kind.SYNC);
 
     /** In the order in which bars get their places in a lane. */
     enum Sort { STATE, DOWN, HOLD, TIMER, WAIT, DISK, LOST }
@@ -71,7 +71,7 @@ final class Intervals {
         for (Event e : trace.events()) {
             boolean isAtStart = e.kind() == Kind.START && e.time() == 0;
             if (!isByStep) now = e.time();
-            else if (!INSIDE_A_STEP.contains(e.kind()) && !isAtStart) now = e.seq();
+            else if (!Handlers.EFFECTS.contains(e.kind()) && !isAtStart) now = e.seq();
             if (e.isMessage()) message(e, now);
             if (e.kind().atNode() && e.node() != null) read(e, now, nodes.computeIfAbsent(e.node(), _ -> new Known()));
             if (e.kind() == Kind.FAIL) marks.add(new Mark(now, e.node() + " fails", true));

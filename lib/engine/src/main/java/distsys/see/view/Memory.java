@@ -8,7 +8,7 @@ import java.util.Map;
 public final class Memory {
 
     /** What follows the value of a key that is not durable yet (docs/traces.md). */
-    private static final String UNSYNCED = " (not synced";
+    static final String UNSYNCED = " (not synced";
 
     private final Map<String, Map<String, String>> lastWrites = new HashMap<>();
     private final Map<String, Map<String, String>> firstWrites = new HashMap<>();

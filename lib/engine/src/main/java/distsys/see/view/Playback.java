@@ -2,6 +2,7 @@ package distsys.see.view;
 
 import distsys.model.NodeId;
 import distsys.run.MessageName;
+import distsys.see.text.Handlers;
 import distsys.see.text.Palette;
 import distsys.see.text.Value;
 import distsys.see.text.Words;
@@ -25,7 +26,6 @@ final class Playback {
 
     /** A label has the message's arguments if it is then no longer than this. */
     private static final int LABEL = 22;
-    private static final Set<Kind> INSIDE_HANDLER = Set.of(Kind.SEND, Kind.SET, Kind.CANCEL, Kind.LOG, Kind.SYNC);
 
     /** A timer that gets a ring. Times are in nanoseconds. */
     static final class Timer {
@@ -103,7 +103,7 @@ final class Playback {
     private boolean continuesStep(Event e) {
         Step last = steps.getLast();
         boolean isToItself = e.kind() == Kind.DELIVER && e.node().equals(e.from()) && e.time() == last.time;
-        return (INSIDE_HANDLER.contains(e.kind()) || isToItself) && last.kind().runsHandler() && e.node() != null
+        return (Handlers.EFFECTS.contains(e.kind()) || isToItself) && last.kind().runsHandler() && e.node() != null
                 && e.node().equals(last.node());
     }
 

@@ -97,11 +97,15 @@ final class StepText {
 
     /** A check may isolate a node by cutting its links one by one, and a single one of those cuts would mislead. */
     private String partition(Step cut) {
-        String healing = recovery(cut);
-        List<String> cuts = run.steps.stream()
-                .filter(one -> one.kind() == Kind.CUT && one.time == cut.time && recovery(one).equals(healing))
-                .map(one -> Narrator.effectOf(one.event.payload())).distinct().toList();
-        return "A partition " + Narrator.list(cuts) + "." + healing;
+        boolean isFirst = story.stream().takeWhile(one -> one != cut).noneMatch(one -> one.kind() == Kind.CUT && one.time == cut.time);
+        List<Step> cuts = run.steps.stream().filter(one -> one.kind() == Kind.CUT && one.time == cut.time)
+                .filter(one -> one == cut || isFirst && !story.contains(one)).toList();
+        var sentences = new ArrayList<String>();
+        Narrator.grouped(cuts, this::recovery).forEach((healing, together) -> {
+            List<String> effects = together.stream().map(one -> Narrator.effectOf(one.event.payload())).distinct().toList();
+            sentences.add((sentences.isEmpty() ? "A partition " : "Another ") + Narrator.list(effects) + "." + healing);
+        });
+        return String.join(" ", sentences);
     }
 
     /** When a fault ended, unless the story has that step too. */
@@ -166,7 +170,7 @@ final class StepText {
             if (step.kind() == Kind.START && !isOnDisk || hasOwn && inherited.contains(field)) return;
             String before = write.before() == null ? null : write.before().get(field);
             String after = write.after().get(field);
-            boolean isDurable = isOnDisk && !after.contains(" (not synced");
+            boolean isDurable = isOnDisk && !after.contains(Memory.UNSYNCED);
             for (String change : ValueText.changes(Template.spelled(field), before, after)) {
                 int inMemory = isDurable ? all.indexOf(change.replaceFirst("^[^:]*\\.", "")) : -1;
                 if (inMemory < 0) all.add(change);
