@@ -653,13 +653,15 @@ reveal(stored, losesMajorityEntry(figure8(false)) ? "yes, even if all disks work
 // In (d), S5 wins and overwrites index 2 everywhere, including on S1 once it has restarted. Had S1 committed that entry in (c), it would
 // have applied and acknowledged a write that is now gone.
 //
+// The majorities did overlap: S2 and S3 had the entry, and voted for S5 anyway. Their last entry was from term 2 and S5's from term 3, so
+// S5 looked more up to date.
+//
 // <!-- end of reveal -->
 //
-// The majorities did overlap: S2 and S3 had the entry, and voted for S5 anyway. **Voters compare only last entries.** Theirs was from term
-// 2 and S5's from term 3, so S5 looked more up to date. An entry keeps its original term when it is copied, so nothing in their logs shows
-// that it was copied in term 4.
+// **Voters compare only last entries.** An entry keeps its original term when it is copied, so nothing in S3's log shows that index 2 was
+// copied in term 4.
 //
-// This also suggests the cure. Suppose that S1, before it crashes, gets its new entry from term 4 onto a majority as well, which the paper
+// Now suppose that S1, before it crashes, gets its new entry from term 4 onto a majority as well, which the paper
 // calls (e). We run that with and without rule 1; the helper `losesMajorityEntry` looks for an entry that a majority had and that is gone
 // at the end.
 

@@ -182,10 +182,12 @@ predict(question, "", "yes, always", "yes, unless the network is partitioned",
 // The overlap of majorities covers writes that have *completed*. What about one that has not? The coordinator s1 has stored Ann's 31, but
 // its `Store` messages to s2 and s3 are slow. Meanwhile Bob reads, and then Eve does. A dot marks each replica whose reply they use:
 //
-// | | s1 has v2: 31 | s2 has v1: 12 | s3 has v1: 12 | result |
-// |---|---|---|---|---|
-// | Bob's majority | ● | ● | | 31 |
-// | afterwards, Eve's majority | | ● | ● | 12 |
+// | | s1 has v2: 31 | s2 has v1: 12 | s3 has v1: 12 |
+// |---|---|---|---|
+// | Bob's majority | ● | ● | |
+// | afterwards, Eve's majority | | ● | ● |
+//
+// <!-- reveal -->
 
 // %%
 var newThenOld = Story.of("""
@@ -204,12 +206,15 @@ reveal(question, ModelMap.of(newThenOld).verdict(Model.LINEARIZABLE) == Verdict.
 
 // %% [markdown]
 // Bob saw 31, so the write's point is before mark 5, where his read ends. Eve saw 12, so the point is after mark 6, where hers begins. No
-// instant is both. Linearizability thus demands more than seeing every completed write: **once any read has returned a value, no read that
-// begins afterwards may return an older one**.
+// instant is both, so seeing every completed write is not enough. Bob was given a value that only a minority had.
 //
-// Bob was given a value that only a minority had. So before a read returns, it must make sure that a majority has its value, by running
-// the store phase with the version that it found. This is the **write-back**. It can be skipped if all replies in the majority carried the
-// same version. The result is the **ABD** algorithm, after Attiya, Bar-Noy and Dolev (1995), here in its form for several writers.
+// <!-- end of reveal -->
+//
+// In a linearizable register, **once any read has returned a value, no read that begins afterwards may return an older one**.
+//
+// A read can guarantee this by making sure that a majority has its value before it returns: it runs the store phase with the version that
+// it found. This is the **write-back**. It can be skipped if all replies in the majority carried the same version. The result is the
+// **ABD** algorithm, after Attiya, Bar-Noy and Dolev (1995), here in its form for several writers.
 //
 // 1. **Query** a majority, and pick the newest version.
 // 2. **Choose.** A write pairs its value with the next higher counter. A read keeps the version that it found.

@@ -417,6 +417,10 @@ predict(question, "", "neither", "only the first", "both")
 
 // %% [markdown]
 // ### The schedule, on our database
+//
+// Both operators read before either of them writes.
+//
+// <!-- reveal -->
 
 // %%
 var maintenance = """
@@ -442,8 +446,12 @@ reveal(question, switch ((int) skew.operations().stream().filter(o -> o.isOk() &
 
 // %% [markdown]
 // Both servers are down. Rule 2 compares only the keys that transactions *write*, and these differ. But each transaction changed something
-// on which the other had based its decision. This is **write skew**: a cycle of two `rw` arrows. It threatens any rule that spans several
-// keys, such as "the sum of these accounts must not be negative".
+// on which the other had based its decision. So snapshot isolation is not serializable: it allows write skew.
+//
+// <!-- end of reveal -->
+//
+// **Write skew** is a cycle of two `rw` arrows: two transactions write different keys, and each overwrites a value that the other has
+// read. It threatens any rule that spans several keys, such as "the sum of these accounts must not be negative".
 //
 // ### Stage 3: beyond snapshots
 //
