@@ -135,6 +135,27 @@ class TooltipTest {
         assertTrue(at("List.o|f(1)").startsWith("List<E> List<E>.<E>of()"));
     }
 
+    @Test @DisplayName("explains the JDK methods that hints use, even without the JDK’s sources")
+    void jdkMethodsOfHints() {
+        for (String type : List.of("Map", "HashMap", "TreeMap")) {
+            String field = "class A extends Chatter { " + type + "<String, Integer> counts; void f() { counts.";
+            assertExplains(field + "computeIf|Absent(null, _ -> 1); } }", "Returns the key's value; if there is none");
+            assertExplains(field + "mer|ge(null, 1, Integer::sum); } }", "Stores the given value if the key has none");
+            assertExplains(field + "getOrDefault(|", "Returns the key's value, or the second argument");
+            assertExplains(field + "keySet().remove|If(", "Removes every element that passes");
+        }
+        assertExplains("new TreeSet<Integer>().ad|d(1)", "Adds the value and returns whether it was new.");
+        assertExplains("new ArrayList<Integer>().ad|d(1)", "Appends the element");
+        assertExplains("List.copy|Of(run.nodes())", "Returns an immutable copy");
+        assertExplains("ms(2).min|us(ms(1))", "Returns the difference");
+        assertFalse(at("new java.util.StringJoiner(null).mer|ge(null)").contains("key"), "the same name in another class");
+    }
+
+    private static void assertExplains(String code, String beginning) {
+        String shown = at(code);
+        assertTrue(shown.contains(")\n" + beginning), code + " shows: " + shown);
+    }
+
     @Test @DisplayName("shows nothing where nothing is known, wherever the cursor is")
     void nothing() {
         for (String code : List.of("|", "nosuch|", "nosuch.thing(|", "1 + 1 |", "\"text|\"", "))) |", "x.y|.z")) {

@@ -84,9 +84,11 @@ final class Tooltip {
         for (Documentation d : jshell.sourceCodeAnalysis().documentation(text, text.length(), false)) {
             var printed = Printed.of(d.signature());
             List<Described> ours = described(printed.type()).stream().filter(printed::names).toList();
-            if (ours.isEmpty()) foreign = true;
             for (Described one : ours) all.add(entry(one, printed.variable()));
-            if (ours.isEmpty()) all.add(new Entry(d.signature(), "", false, ""));
+            if (!ours.isEmpty()) continue;
+            String sentence = JdkMethods.sentence(printed.type(), printed.name());
+            foreign |= whole || sentence.isEmpty();
+            all.add(new Entry(d.signature(), sentence, false, ""));
         }
         return foreign ? documented(text, all) : all.stream().distinct().toList();
     }
