@@ -268,7 +268,10 @@ export class Screen {
     else if (cell.isStopped) this.say('new', 'Stopped', 'The check was stopped.');
     else if (error) this.showError(error);
     else this.say('failed', 'Not checked', problem.message);
-    if (result) remembered(`check ${this.exercise.id}`, { ...this.said, stage: stage.id, checked: this.checked });
+    // A check that was stopped says nothing about the code, but a compile error does.
+    if (result || error && !cell.isStopped) {
+      remembered(`check ${this.exercise.id}`, { ...this.said, stage: stage.id, checked: this.checked });
+    }
     this.status.textContent = this.isStale ? 'Changed since the check' : '';
     cell.status.textContent = result ? `${this.title}. ${result.label}` : cell.isStopped ? 'Stopped.' : 'Failed.';
     cell.lesson.markStale();

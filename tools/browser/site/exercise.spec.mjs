@@ -8,7 +8,10 @@ import { expectSaved } from './stored-work.mjs';
 const SCREEN = `${FIRST_PAGE}#exercise-00-lossless`, MARKUP = '<i>mine</i>';
 const editorOf = (page) => page.locator('.ex-code .cm-content');
 
-/** Replaces web/notebook/worker.js. Code with the word "right" passes its stage; other code fails twice, and is quoted. */
+/**
+ * Replaces web/notebook/worker.js. Code with the word "right" passes its stage, and code with
+ * "misspelt" does not compile. Other code fails twice, and is quoted.
+ */
 function scriptedGrader(next) {
   const answers = {
     check({ exercise, stage, source }) {
@@ -26,6 +29,7 @@ function scriptedGrader(next) {
   self.onmessage = ({ data: { content: { what, source } } }) => {
     const question = what === 'ask' && JSON.parse(source);
     if (question) postMessage({ type: 'answer', content: { text: JSON.stringify(answers[question.do](question)) } });
+    else if (source?.includes('misspelt')) postMessage({ type: 'error', content: { text: 'line 1: cannot find symbol' } });
     postMessage({ type: 'done' });
   };
 }
@@ -151,6 +155,13 @@ test('after a stage, the learner reads on, continues with the next one, and come
   await expect(verdictOf(page)).toContainText(/Your last check · Not yet.*half done/);
   await expectSeen(verdictOf(page));
   await expectSeen(page.locator('.ex-check', { hasText: 'Check stage 2' }));
+
+  await write(page, 'class MyStub { misspelt count; }');
+  await press(page, 'Check stage 2');
+  await expect(verdictOf(page)).toContainText('Java could not run this code.');
+  await expectSaved(page, 'misspelt', '1-the-problem/13-rpc-and-threads.ipynb');
+  await page.reload();
+  await expect(verdictOf(page)).toContainText(/Your last check.*Java could not run this code/);
   await leaveExercise(page);
   await expect(page.locator('.best + .outputs').first(), 'the report on the empty exercise').toBeHidden();
 });
