@@ -135,10 +135,12 @@ test('a knob follows the arrow keys', async ({ page }) => {
   await expectAccessible(card, { strict: true });
 });
 
-test('a beginner’s diagram has a slider, and no filters or legend', async ({ page }) => {
+test('a beginner’s diagram has a slider, and no filters, legend or shading', async ({ page }) => {
   await show(page, 'simple');
   await page.locator('input[type=range]').fill('12');
   await expect(page.locator('select, .ds-key, .ds-zoom')).toHaveCount(0);
+  await expect(page.locator('.ds-live-picture .m.n').first()).toBeAttached();
+  await expect(page.locator('.ds-live-picture .m:not(.n)'), 'arrows shaded by causality').toHaveCount(0);
 });
 
 test('Code shows the lines of a changed run, and follows Undo', async ({ page }) => {

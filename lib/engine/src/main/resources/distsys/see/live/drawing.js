@@ -288,10 +288,11 @@ function Picture(svg, story, {notes, cut, title, selected, knots = [], path = []
   }
 
   // Shades for the selected event i, or -1; the line of the instant now, ring, messages on their way. matches tells which events the
-  // filter lets through; path is what to point out.
-  function shade(i, tone, matches, path, now) {
+  // filter lets through; path is what to point out. A simple diagram has no legend, so its arrows are not shaded.
+  function shade(i, tone, matches, path, now, simple) {
     const {seen, flown, many, instant, front} = drawn, of = j => j < 0 ? "x" : tone[j];
-    const arrowTone = a => tone[i] === "n" ? "n" : a.d >= 0 && story.kind[a.d] === "deliver" && "ps".includes(of(a.d)) ? "p" : a.s >= 0 && "fs".includes(of(a.s)) ? "f" : "x";
+    const arrowTone = a => simple || tone[i] === "n" ? "n"
+      : a.d >= 0 && story.kind[a.d] === "deliver" && "ps".includes(of(a.d)) ? "p" : a.s >= 0 && "fs".includes(of(a.s)) ? "f" : "x";
     front.replaceChildren();
     instant.replaceChildren();
     if (many) {

@@ -231,7 +231,8 @@ function enliven(root, story, options) {
 
   let tabStop = null, address = null;
   function shade() {
-    const line = why ? why.set : new Set(), m = picture.shade(at, tone, matches, line, here()), drawn = picture.drawn();
+    const line = why ? why.set : new Set(), m = picture.shade(at, tone, matches, line, here(), options.simple);
+    const drawn = picture.drawn();
     if (drawn.many) return;
     if (!drawn.ready) {
       for (const s of drawn.seen) {
