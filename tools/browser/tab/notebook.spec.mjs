@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { test as base, expect, siteFolder } from '../fixtures.mjs';
+import { test as base, expect, expectSeen, siteFolder } from '../fixtures.mjs';
 import { serve } from '../servers.mjs';
 import { hasKernel } from '../touching.mjs';
 import { codeCells, difference } from './outputs.mjs';
@@ -162,6 +162,7 @@ test.describe(() => {
     await test.step('Shift-Tab explains, and Tab completes', async () => {
       await type(page, 'cluster(', 'Shift+Tab');
       await expect(page.locator('.jp-Tooltip')).toContainText('Cluster');
+      await expectSeen(page.locator('.jp-Tooltip'));
       await page.keyboard.press('Escape');
       await type(page, 'pairs.val', 'Tab');
       await expect(inActiveCell(page, '.cm-content').or(page.locator('.jp-Completer')).filter({ hasText: 'values' }).first()).toBeVisible();
@@ -174,6 +175,6 @@ test('a browser that is too old is told so', async ({ browser, site }) => {
   const page = await browser.newPage();
   await page.addInitScript(() => { delete Iterator.prototype.forEach; });
   await page.goto(`${site}run/notebooks/index.html?path=${LESSON}`);
-  await expect(page.getByText('This browser is too old')).toBeVisible();
+  await expectSeen(page.getByText('This browser is too old'));
   await page.close();
 });

@@ -33,12 +33,12 @@ test('an action’s effect is in sight on a laptop and on a phone', async ({ pag
   for (const part of [strip, ...await card.locator('.ds-tile').all()]) await expect(part).toBeInViewport({ ratio: 0.99 });
 
   await page.setViewportSize({ width: 390, height: 700 });
-  await expect(card.getByRole('button', { name: 'Choose an action…' })).toBeInViewport();
+  await expectSeen(card.getByRole('button', { name: 'Choose an action…' }));
   await press(card, 'Choose an action…');
-  await expect(card.getByRole('button', { name: 'wait', exact: true })).toBeInViewport();
+  await expectSeen(card.getByRole('button', { name: 'wait', exact: true }));
   for (const action of ['add-capacity meta-1', 'resume cell-1', 'wait', 'resume cell-2']) await act(card, action);
   await expect(card.getByRole('slider').first(), 'the page has scrolled to the actions').not.toBeInViewport();
-  await expect(strip).toBeInViewport({ ratio: 0.99 });
+  await expectSeen(strip);
   await expect(strip).toContainText(/Recovered.*100% succeed now/);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
   await press(card, 'Give your diagnosis…');
@@ -106,7 +106,7 @@ test('the keyboard examines the evidence, acts and diagnoses', async ({ page }) 
     await expectAccessible(card.locator('.ds-evidence'), { strict: true });
     await keys('Tab', 'Enter');
     await expect(card.locator('.ds-outcome')).toBeFocused();
-    await expect(card.locator('.ds-outcome')).toBeInViewport();
+    await expectSeen(card.locator('.ds-outcome .ds-result'));
     await expectAccessible(card.locator('.ds-outcome, .ds-runbook'), { strict: true });
   });
 });

@@ -1,5 +1,5 @@
 // The debugger in saved pages, which distsys.see.view.DebuggerPages writes. For the Code button after a change, see touch.spec.mjs.
-import { expect, pageUrl } from '../fixtures.mjs';
+import { expect, expectSeen, pageUrl } from '../fixtures.mjs';
 import { box, button, expectNoInjection, expectNoOverflow, expectNoViolations, test } from './saved-pages.mjs';
 
 const line = (page, text) => page.locator('.ds-line', { hasText: text });
@@ -76,5 +76,6 @@ test('calls without a run open at the last one', async ({ page }) => {
 test('a refused replay says why, and claims nothing', async ({ page }) => {
   await page.goto(pageUrl('debugger-refused.html'));
   await expect(page.locator('.ds-notice')).toHaveText('The replay differed.');
+  await expectSeen(page.locator('.ds-notice'));
   await expect(page.locator('.ds-event')).toContainText('No lines were recorded');
 });

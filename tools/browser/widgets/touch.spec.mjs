@@ -1,7 +1,7 @@
 // Widgets that ask an engine, on a bare page. distsys.BrowserEngine has the outputs and answers for them; comm.mjs tests real kernels.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, expectAccessible, root, test } from '../fixtures.mjs';
+import { expect, expectAccessible, expectSeen, root, test } from '../fixtures.mjs';
 import { choose, clickMessage, litLines, press, says } from '../touching.mjs';
 import { ask, desk, show, startEngine, stopEngine } from './engine.mjs';
 
@@ -14,6 +14,7 @@ async function crashFirstNode(card) {
   await card.locator('.ds-controls input').press('Home');
   await press(card, 'Next step');
   await card.locator('.ds-node').first().click();
+  await expectSeen(card.getByRole('button', { name: /^Crash / }));
   await press(card, /^Crash /);
 }
 
@@ -21,6 +22,7 @@ test('two clicks lose a message, and show the difference, the verdict and the Ja
   const card = await show(page, 'sale');
   await says(card, '✓ Holds: all or nothing');
   await clickMessage(card, /^Decision.* to bankB/);
+  await expectSeen(card.getByRole('button', { name: 'Lose it' }));
   await press(card, 'Lose it');
   await says(card, 'Decision: commit from shop to bankB is lost');
   await says(card, '✗ Violated: all or nothing');

@@ -1,7 +1,7 @@
 // The space-time diagram: as a page, in an output, with 10,000 events, and with hostile text.
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, pages, pageUrl } from '../fixtures.mjs';
+import { expect, expectSeen, pages, pageUrl } from '../fixtures.mjs';
 import {
   box, button, DISPLAYS, expectNoInjection, expectNoOverflow, expectNoViolations, pollBox, slider, test,
 } from './saved-pages.mjs';
@@ -193,7 +193,7 @@ test('a compressed time axis matches the still picture, says so, and can be draw
   expect(still.length).toBeGreaterThan(20);
   await open(page, 'squeezed');
   await expect.poll(deviation).toBeLessThan(0.005);
-  await expect(page.locator('.ds-notice')).toHaveCount(1);
+  await expectSeen(page.locator('.ds-notice'));
   await button(page, 'show less time').click();
   for (const event of [0, 20, 50, 8]) {
     await slider(page).fill(String(event));
