@@ -720,7 +720,7 @@ Timeline.of("The lease does not stop n1's late write; the epoch does",
 
 // %%
 String availability(double outage) {               // in seconds, once a month
-    return "available %.4f%% of the time, down for %.0f minutes a year"
+    return "available %.4f%% of the time, down for %.1f minutes a year"
             .formatted(100 * (1 - outage / (30 * 24 * 3600)), 12 * outage / 60);
 }
 System.out.println("person:  " + availability(30 * 60));
@@ -1002,7 +1002,7 @@ stores
     assert shop(() -> new Hasty(300), IntStream.range(20, 40).map(i -> 10 * i).toArray()).fault(new Fault.Pause(ms(0), ms(400), 1))
             .withoutFields().until(ms(500)).seeds(1, 20).count("loss", run -> !lost(run.nodes()).isEmpty()).hits() == 0 : "a pause";
 
-    assert availability(1800).matches(".*99.93.* 360 minutes.*") && availability(10).matches(".*99.9996.* 2 minutes.*") : "a year";
+    assert availability(1800).matches(".*99.93.* 360.0 minutes.*") && availability(10).matches(".*99.9996.* 2.0 minutes.*") : "a year";
     assert perHour > 150 && perHour < 900 && needless(300) == 0 : perHour;
     for (int timeout : List.of(100, 400)) assert Math.abs(outage(timeout) - timeout) < 30 : outage(timeout);
 
