@@ -211,8 +211,12 @@ public final class LoadResult implements Shown {
         if (!run.caveat().isEmpty()) list = list.check("note", true, inCell(run.caveat()));
         if (run.needsRealTime()) list = list.check("next", false, "to run it in real time, call runAsProcesses()");
         if (run.wasCutShort()) return list;
-        list = list.check("requests", number("availability", "ok-fraction") > 0, String.format(Locale.ROOT, "%.0f, of which %.2f %% succeeded", number("stats", "count"), 100 * number("availability", "ok-fraction")))
-                .check("messages", true, String.format(Locale.ROOT, "%.2f a request between nodes and services", messagesPerRequest()));
+        double succeeded = number("availability", "ok-fraction");
+        boolean anySucceeded = succeeded > 0;
+        String requests = String.format(Locale.ROOT, "%.0f, of which %.2f %% succeeded", number("stats", "count"), 100 * succeeded);
+        list = cannotTell && !anySucceeded ? list.undecided("requests", requests) : list.check("requests", anySucceeded, requests);
+        list = list.check("messages", true,
+                String.format(Locale.ROOT, "%.2f a request between nodes and services", messagesPerRequest()));
         return Double.isNaN(medianLatency()) ? list : list.check("latency", true, String.format(Locale.ROOT, "a value is everywhere after %.0f ms (median), %.0f ms (slowest)", medianLatency(), slowestLatency()));
     }
 

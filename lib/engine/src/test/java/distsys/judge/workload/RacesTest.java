@@ -130,6 +130,22 @@ class RacesTest {
         assertTrue(text.contains("?      seeds") && !text.contains("✗"), text);
     }
 
+    static class EmptyStore extends Node<EmptyStore.Read> {
+        static final int NO_SUCH_KEY = 20;
+
+        record Read(int msgId, int key) {}
+
+        @Override protected void receive(NodeId from, Read read) {
+            send(from, new Error(read.msgId(), NO_SUCH_KEY, "no such key"));
+        }
+    }
+
+    @Test @DisplayName("requests that may all have been refused correctly get no cross")
+    void undecidedRequests() {
+        String text = Lab.workload("lin-kv", EmptyStore::new).mix(1).requests(3).run().text();
+        assertTrue(text.contains("?      requests") && !text.contains("✗"), text);
+    }
+
     @Test @DisplayName("a run in which no requests overlap passes, but says so and what to change")
     void caveat() {
         LoadResult instant = ids(Tickets::new).run();
