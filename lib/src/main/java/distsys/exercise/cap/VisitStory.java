@@ -2,6 +2,7 @@ package distsys.exercise.cap;
 
 import distsys.algo.cap.Op;
 import distsys.algo.cap.Visitor.Visit;
+import distsys.exercise.Find;
 import distsys.judge.grade.Violation;
 import distsys.trace.Event;
 import distsys.trace.Kind;
@@ -43,9 +44,8 @@ record VisitStory(Market market) {
 
     /** Its arrival at the replica; null if it never arrived. */
     private Event request(Visit visit) {
-        return market.trace().keptOfKind(Kind.DELIVER).stream()
-                .filter(e -> e.time() >= visit.at().toNanos() && e.time() <= visit.until().toNanos())
-                .filter(e -> e.from().name().equals(visit.visitor())).findFirst().orElse(null);
+        return Find.first(market.trace(), e -> e.kind() == Kind.DELIVER && e.from().name().equals(visit.visitor())
+                && e.time() >= visit.at().toNanos() && e.time() <= visit.until().toNanos());
     }
 
     /** The replica responds in the step in which it last asks the policy. */

@@ -6,6 +6,7 @@ import static distsys.trace.Kind.FIRE;
 import static distsys.trace.Kind.SEND;
 import static java.time.Duration.ofMillis;
 
+import distsys.exercise.Find;
 import distsys.judge.grade.LearnersFault;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
@@ -97,8 +98,7 @@ final class LosslessStages {
             Violation found = broken("A client never falls silent.", restless.node() + " had made all its additions, but "
                     + (alarm.kind() == FIRE ? "its alarm went off" : "it sent " + alarm.payload()) + " at " + Times.text(alarm.time())
                     + ", and it never stopped.").upTo(count.trace(), restless);
-            Event done = steps(count, restless.node()).reversed().stream().filter(e -> e.kind() == DELIVER && e.seq() < alarm.seq())
-                    .findFirst().orElse(null);
+            Event done = Find.last(steps(count, restless.node()), e -> e.kind() == DELIVER && e.seq() < alarm.seq());
             throw found.expected("silence", "no end").in(found.trace(), alarm)
                     .because(done, "").because(alarm, "It keeps going, even with all its additions made.");
         });

@@ -119,12 +119,8 @@ public final class AppendExercise implements Exercise {
     @Override public Shown picture(Trace failing, List<Description.Mark> marks) {
         // Rows of blocks show one chunk. An answer that throws has no marks; the line that threw says more than a picture.
         if (marks.isEmpty() || Appends.writes(failing).stream().anyMatch(w -> w.chunk() != 0)) return null;
-        try {
-            return SpaceTime.of(failing).story().logs("disk.chunk 0").asBlocks().replies("Done", "Failed")
-                    .at(Duration.ofNanos(failing.events().getLast().time())).subtitle("chunk 0 on the three chunkservers");
-        } catch (IllegalArgumentException e) {      // nothing was written, or the trace has no fields
-            return null;
-        }
+        return SpaceTime.of(failing).story().logs("disk.chunk 0").asBlocks().replies("Done", "Failed")
+                .at(Duration.ofNanos(failing.events().getLast().time())).subtitle("chunk 0 on the three chunkservers");
     }
 
     @Order(1)

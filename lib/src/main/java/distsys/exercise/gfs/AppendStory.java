@@ -2,6 +2,7 @@ package distsys.exercise.gfs;
 
 import distsys.algo.gfs.Chunk;
 import distsys.algo.gfs.Data;
+import distsys.exercise.Find;
 import distsys.exercise.gfs.Appends.Attempt;
 import distsys.exercise.gfs.Appends.Wrote;
 import distsys.judge.grade.Violation;
@@ -35,8 +36,7 @@ final class AppendStory {
         this.trace = trace;
         this.chunk = chunk;
         this.data = data;
-        Event arrival = trace.events().stream().filter(e -> isRequest(e) && e.time() > sent.toNanos() && namesRecord(e))
-                .findFirst().orElse(null);
+        Event arrival = Find.first(trace, e -> isRequest(e) && e.time() > sent.toNanos() && namesRecord(e));
         if (arrival == null) return;
         for (Event e : trace.events()) {
             if (arrival.node().equals(e.node())) (e.seq() < arrival.seq() ? before : since).add(e);
@@ -53,7 +53,7 @@ final class AppendStory {
     }
 
     static Violation withoutLease(Violation wrong, Trace trace, Wrote write) {
-        Event expiry = last(trace.events(), e -> e.seq() < write.event().seq() && isExpiry(e, write.chunk()));
+        Event expiry = Find.last(trace.events(), e -> e.seq() < write.event().seq() && isExpiry(e, write.chunk()));
         return wrong.because(expiry, "The lease on chunk " + write.chunk() + " expired here.")
                 .because(write.event(), "A chunkserver without the lease ordered this write.");
     }
@@ -62,9 +62,9 @@ final class AppendStory {
     Violation answered(Violation wrong, int answers, String remark) {
         if (since.isEmpty()) return wrong;
         if (answers == 0) {
-            Event end = last(since, confirms(firstStep()));
+            Event end = Find.last(since, confirms(firstStep()));
             long from = since.getFirst().time(), until = end == null ? from + Duration.ofMillis(2).toNanos() : end.time();
-            Event next = since.stream().skip(1).filter(AppendStory::isRequest).findFirst().orElse(null);
+            Event next = Find.first(since.subList(1, since.size()), AppendStory::isRequest);
             return tell(wrong).because(next, "This request arrived while " + data.name() + " was unanswered.")
                     .overdue(from, until, "the client got no answer to this attempt for " + data.name());
         }
@@ -79,14 +79,14 @@ final class AppendStory {
     Violation tell(Violation wrong) {
         if (since.isEmpty()) return wrong;
         Violation told = wrong.because(since.getFirst(), circumstances())
-                .because(last(before, e -> isRequest(e) && isFor(e, chunk)), "")
-                .because(last(before, this::isAnswer), "This answered an earlier attempt for " + data.name() + ".")
-                .because(last(trace.events(), e -> isExpiry(e, chunk) && e.node().equals(since.getFirst().node())),
+                .because(Find.last(before, e -> isRequest(e) && isFor(e, chunk)), "")
+                .because(Find.last(before, this::isAnswer), "This answered an earlier attempt for " + data.name() + ".")
+                .because(Find.last(trace.events(), e -> isExpiry(e, chunk) && e.node().equals(since.getFirst().node())),
                         "The lease on chunk " + chunk + " expired here.");
         for (Event e : since.stream().filter(confirms(firstStep())).limit(2).toList()) {
             told = told.because(e, e.from() + (field(e, "ok").equals("true") ? " confirmed" : " refused") + " this attempt's write.");
         }
-        Event stale = last(since, confirms(before.stream().filter(this::namesRecord).toList()));
+        Event stale = Find.last(since, confirms(before.stream().filter(this::namesRecord).toList()));
         return told.because(stale, "This Stored belongs to an earlier attempt for " + data.name() + ".");
     }
 
@@ -95,7 +95,7 @@ final class AppendStory {
         int length = Appends.writes(trace).stream()
                 .filter(w -> w.node().equals(arrival.node()) && w.chunk() == chunk && w.event().seq() < arrival.seq())
                 .mapToInt(w -> w.offset() + w.data().blocks()).max().orElse(0);
-        Event lease = last(before, e -> isExpiry(e, chunk) || e.kind() == Kind.DELIVER && e.type().equals("Lease") && isFor(e, chunk));
+        Event lease = Find.last(before, e -> isExpiry(e, chunk) || e.kind() == Kind.DELIVER && e.type().equals("Lease") && isFor(e, chunk));
         String held = lease != null && lease.kind() == Kind.DELIVER ? "the" : "no";
         return "When " + data.name() + " arrived, " + arrival.node() + " held " + held + " lease, and had used " + length + " of "
                 + Chunk.BLOCKS + " blocks.";
@@ -136,9 +136,5 @@ final class AppendStory {
     private static String field(Event e, String name) {
         MessageText message = e.message();
         return message.has(name) ? message.text(name) : "";
-    }
-
-    private static Event last(List<Event> events, Predicate<Event> test) {
-        return events.reversed().stream().filter(test).findFirst().orElse(null);
     }
 }
