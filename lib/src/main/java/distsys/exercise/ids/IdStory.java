@@ -1,5 +1,6 @@
 package distsys.exercise.ids;
 
+import distsys.exercise.Find;
 import distsys.judge.grade.Violation;
 import distsys.trace.Event;
 import distsys.trace.Kind;
@@ -79,8 +80,7 @@ record IdStory(Issuing run) {
 
     /** The last of {@link #all}; null if there is none. */
     private Event last(Event until, Predicate<Event> wanted) {
-        List<Event> events = all(until, wanted);
-        return events.isEmpty() ? null : events.getLast();
+        return Find.last(run.trace(), e -> e.seq() <= until.seq() && until.node().equals(e.node()) && wanted.test(e));
     }
 
     /** Such events of the same machine, up to and including this one. */

@@ -49,9 +49,10 @@ final class ManyIds {
 
         private record NextLife() {}
 
-        /** For each id, the number of the request that first got it. */
-        private final transient Map<String, Integer> seen = new HashMap<>();
+        /** For each id, the exchange that first gave it out. */
+        private final transient Map<String, Excerpt.Exchange> seen = new HashMap<>();
         private transient Violation collision;
+        private transient long askedAt;
         private int asked;
 
         @Override protected void start() {
@@ -64,22 +65,26 @@ final class ManyIds {
             if (msg instanceof NextLife) {
                 start();
             } else if (msg instanceof GenerateOk(int request, Object id) && request == asked) {
-                if (id instanceof Number || id instanceof String) compare(id.toString());
+                if (id instanceof Number || id instanceof String) compare(id);
                 if (asked % Script.MOST != 0) ask();
             }
         }
 
         private void ask() {
             asked++;
+            askedAt = now().toNanos();
             send(members().getFirst(), new Generate(asked));
         }
 
-        private void compare(String id) {
-            Integer first = seen.putIfAbsent(id, asked);
-            if (first == null || first == asked) return;
+        private void compare(Object given) {
+            String id = given.toString();
+            var latest = new Excerpt.Exchange(asked, given, askedAt, now().toNanos());
+            Excerpt.Exchange first = seen.putIfAbsent(id, latest);
+            if (first == null || first.request() == asked) return;
             String detail = String.format(Locale.ROOT, "n0 restarted after every %,d ids. It gave out %s as id number %,d, and again as id "
-                    + "number %,d.", Script.MOST, id, first, asked);
-            collision = broken("Among very many ids, two are equal.", detail).expected("another id", id);
+                    + "number %,d.", Script.MOST, id, first.request(), asked);
+            var found = broken("Among very many ids, two are equal.", detail).expected("another id", id);
+            collision = new Excerpt(members().getFirst(), id(), ONE_WAY.toNanos()).explain(found, first, latest);
         }
     }
 }
