@@ -1,5 +1,6 @@
 package distsys.exercise.broadcast;
 
+import distsys.exercise.Find;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
@@ -67,7 +68,7 @@ record Events(List<Event> list) {
 
     /** The sending of this delivery, or the setting of this timer. */
     Event causeOf(Event effect) {
-        return where(e -> e.seq() == effect.cause()).first();
+        return Find.first(list, e -> e.seq() == effect.cause());
     }
 
     Event first() {

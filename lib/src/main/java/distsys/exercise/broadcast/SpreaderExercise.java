@@ -38,11 +38,12 @@ import org.junit.jupiter.api.Order;
         visible = @Runs(seeds = 6, length = 2, nodes = {1, 2, 5}), submission = @Runs(seeds = 30, length = 8, nodes = {1, 2, 5, 9, 16}))
 // Batching comes before the targets because full marks end the exercise, and a star can earn them without it.
 @Stage(id = "flood", title = "Flood", in = SpreaderStages.class, seeds = 2, checks = {"spreads", "everywhere", "quiet", "extremes"},
-        task = "Write `choose` and `spread`, so that every value reaches every node and the nodes then stop sending. For now, use the "
-                + "neighbours that the topology suggests.",
+        task = "Write `choose` and `spread`, so that every value reaches every node and the nodes then stop sending. The neighbours "
+                + "must connect all nodes; for now, those that the topology suggests will do.",
         calls = "send(neighbour, new Gossip(List.of(value))): passes a value on",
-        // The suggested neighbours are advice, not a rule: the last stage replaces them.
+        // No check can demand the suggested neighbours: the last stage replaces them, and this one must still pass.
         rules = {
+            @Rule(value = "The neighbours connect all nodes", mutant = "FirstNeighbourOnly"),
             @Rule(value = "Every value reaches every node, however many hops away", mutant = "OneHop"),
             @Rule(value = "That holds for a node without neighbours", mutant = "DropsWhenAlone"),
             @Rule(value = "That holds for the values after the first", mutant = "OneBatchOnly"),

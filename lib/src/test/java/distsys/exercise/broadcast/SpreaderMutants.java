@@ -395,4 +395,10 @@ final class SpreaderMutants {
             start();
         }
     }
+
+    static final class FirstNeighbourOnly extends Base {
+        @Override void told(List<NodeId> given) {
+            neighbours = given.stream().limit(1).toList();
+        }
+    }
 }
