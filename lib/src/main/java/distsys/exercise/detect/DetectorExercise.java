@@ -15,10 +15,13 @@ import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
 import distsys.model.Draws;
+import distsys.see.Shown;
+import distsys.see.StateTimeline;
 import distsys.see.view.Description;
 import distsys.trace.Event;
 import distsys.trace.Plural;
 import distsys.trace.Times;
+import distsys.trace.Trace;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.DisplayName;
@@ -79,6 +82,14 @@ public final class DetectorExercise implements Exercise {
     @Override public Description view() {
         return Description.NONE.headed(null, "n1 sends heartbeats, and your detector hears those that reach n0. It may have "
                 + "heard others before this run.", List.of());
+    }
+
+    @Override public Shown picture(Trace failing, List<Description.Mark> marks) {
+        // Only the stages' short runs have a watcher with a status. An answer that throws has no marks.
+        if (marks.isEmpty() || failing.changes().values().stream().noneMatch(fields -> fields.containsKey("status"))) return null;
+        return StateTimeline.of(failing, List.of()).states("{status}").message("Beat", "alive")
+                .title("The heartbeats, and your detector's opinion").subtitle("n1 sends heartbeats, and your detector runs at n0")
+                .violation(marks.getLast().event(), marks.getLast().label());
     }
 
     @Order(1)

@@ -109,7 +109,7 @@ final class DetectorStages {
         Event wrong = trace.ofKind(LOG).getLast();
         Violation found = watcher.mistake.upTo(trace, wrong).because(wrong, "The silence has lasted " + watcher.silence + " ms.")
                 .because(trace.ofKind(START).getFirst(), "The detector first hears " + (Vigil.LEARNING + 1) + " heartbeats, one every "
-                        + watcher.period + " ms.");
+                        + watcher.period + " ms. " + Witness.CLOCKS);
         List<Event> beats = trace.ofKind(DELIVER).stream().filter(beat -> beat.seq() < wrong.seq()).toList();
         long previous = LATENCY.toNanos();
         for (Event beat : beats) {
@@ -180,15 +180,16 @@ final class DetectorStages {
     void recordsGaps(Trials<Detector> trials) {
         trials.each(trial -> {
             Detector detector = trial.make(BUDGET);
-            for (long time : List.of(1_000, 1_100, 1_220)) detector.heartbeat(at(time));
+            // The first time is not round, so that it cannot be confused with an initial guess of the gap.
+            for (long time : List.of(1_030, 1_130, 1_250)) detector.heartbeat(at(time));
             long last = trial.lastCall();
             String gaps = trial.field("gaps");
-            // Other designs may keep other units, or an array with unused places.
-            boolean hasNoGap = gaps.matches("\\[((0|-\\d+|1[012][02]0)(, |])){2,3}");
-            boolean beginsTooEarly = gaps.matches("\\[-?\\d+, 100, 120]");
+            // Other designs may keep other units, an initial guess, or an array with unused places.
+            boolean hasNoGap = gaps.matches("\\[((0|-\\d+|1030|1130|1250)(, |])){2,3}");
+            boolean beginsTooEarly = gaps.matches("\\[(0|-\\d+|1030|1031), 100, 120]");
             if (!hasNoGap && !beginsTooEarly) return;
-            throw broken("The gaps are wrong.", "Heartbeats arrived at 1,000, 1,100 and 1,220 ms.").expected("[100, 120]", gaps)
-                    .becauseOfCall(last, "Three heartbeats have two gaps between them: 100 and 120 ms.");
+            throw broken("The gaps are wrong.", "Heartbeats arrived at 1,030, 1,130 and 1,250 ms.").expected("[100, 120]", gaps)
+                    .becauseOfCall(last, "Three heartbeats have two gaps between them: 100 and 120 ms. " + Witness.CLOCKS);
         });
     }
 }

@@ -12,8 +12,11 @@ import java.util.List;
 /** Passes calls on to the learner's detector, and notes the true gaps and silences for the table of calls. Times are in ms. */
 final class Witness implements Detector {
 
-    /** A call, the steady clock at that moment, and the number of heartbeats before it. */
-    private record Moment(long call, long time, int heard) {}
+    /** A call, both clocks at that moment, and the number of heartbeats before it. */
+    private record Moment(long call, long time, long wall, int heard) {}
+
+    /** Every call shows both clocks, and the wall clock has 13 digits. */
+    static final String CLOCKS = "Both clocks count ms: wall since 1970, and steady from an arbitrary start.";
 
     /** The table explains this many of the latest heartbeats. */
     private static final int RECENT = 3;
@@ -33,12 +36,12 @@ final class Witness implements Detector {
 
     @Override public void heartbeat(Clocks now) {
         detector.heartbeat(now);
-        beats.add(new Moment(trial.lastCall(), now.steady(), beats.size()));
+        beats.add(new Moment(trial.lastCall(), now.steady(), now.wall(), beats.size()));
     }
 
     @Override public boolean suspects(Clocks now) {
         boolean suspected = detector.suspects(now);
-        question = new Moment(trial.lastCall(), now.steady(), beats.size());
+        question = new Moment(trial.lastCall(), now.steady(), now.wall(), beats.size());
         return suspected;
     }
 
@@ -58,7 +61,7 @@ final class Witness implements Detector {
     }
 
     private Violation explain(Violation found, Moment asked) {
-        if (asked.heard() == 0) return found.becauseOfCall(asked.call(), "No heartbeat has arrived yet.");
+        if (asked.heard() == 0) return found.becauseOfCall(asked.call(), "No heartbeat has arrived yet. " + CLOCKS);
         List<Moment> ends = beats.subList(1, asked.heard());
         Moment longest = ends.stream().max(Comparator.comparingLong(this::gap)).orElse(null);
         for (Moment beat : ends) {
@@ -70,14 +73,17 @@ final class Witness implements Detector {
         long asLong = ends.stream().filter(beat -> gap(beat) >= silence).count();
         String known = ends.size() < Vigil.FEW ? "The detector has seen only " + Plural.of(ends.size(), "gap") + "."
                 : Plural.number(asLong) + " of the " + Plural.of(ends.size(), "gap") + " so far lasted at least as long.";
-        return found.becauseOfCall(creation, "").becauseOfCall(beats.getFirst().call(), "This is the first heartbeat, so it ends no gap.")
+        return found.becauseOfCall(creation, CLOCKS)
+                .becauseOfCall(beats.getFirst().call(), "This is the first heartbeat, so it ends no gap.")
                 .becauseOfCall(asked.call(), "The silence has lasted " + Plural.number(silence) + " ms. " + known);
     }
 
     /** Shows that this detector and one with an undisturbed wall clock answered their latest question differently. */
     Violation contrast(Violation found, Witness undisturbed) {
-        return found.becauseOfCall(undisturbed.question.call(), "This detector's wall clock has never jumped.")
-                .becauseOfCall(question.call(), "This one got the same steady times, but its wall clock can jump.");
+        long ahead = question.wall() - undisturbed.question.wall();
+        String offset = ahead == 0 ? "" : " It is now " + Plural.number(Math.abs(ahead)) + (ahead > 0 ? " ms ahead." : " ms behind.");
+        return found.becauseOfCall(undisturbed.question.call(), "This detector's wall clock has never jumped. " + CLOCKS)
+                .becauseOfCall(question.call(), "This one got the same steady times, but its wall clock can jump." + offset);
     }
 
     /** The time since the previous heartbeat. */
