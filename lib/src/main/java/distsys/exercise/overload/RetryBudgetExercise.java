@@ -51,12 +51,14 @@ import org.junit.jupiter.api.Order;
                 @Rule(value = "Beyond that, n requests get at most n/5 retries", mutant = "Generous"),
                 @Rule(value = "That holds for any n requests in a row", mutant = "ResetsOnStreak")})
 @Stage(id = "jitter", title = "Spread the retries", in = RetryBudgetStages.class, seeds = 2,
-        checks = {"scatters", "ceiling", "spreads", "recovers"},
+        checks = {"scatters", "ceiling", "spreads", "fromZero", "doubles", "recovers"},
         task = "Clients that fail together must not retry together. In `failed`, draw the pause from zero up to a ceiling that doubles "
                 + "with each attempt. Keep the ceiling between 100 and 1,000 ms.",
         calls = "random: a fresh number from 0 up to 1",
         rules = {@Rule(value = "Clients that fail together do not retry together", mutant = "NoJitter"),
                 @Rule(value = "The pause is drawn at random during outages, too", mutant = "CapsLast"),
+                @Rule(value = "The range of a pause begins at zero", mutant = "EqualJitter"),
+                @Rule(value = "The ceiling doubles with each attempt", mutant = "FixedCeiling"),
                 @Rule(value = "The ceiling is at least 100 ms", mutant = "LowCeiling")})
 public final class RetryBudgetExercise implements Exercise {
 

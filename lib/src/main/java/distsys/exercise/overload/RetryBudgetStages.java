@@ -117,6 +117,24 @@ final class RetryBudgetStages {
         trials.each(trial -> canPause(trial, 90, "The pauses are too short."));
     }
 
+    @Property(kind = Kind.GOAL, points = 0, hints = {
+            "What does `failed` return when `random` is nearly 0?",
+            "Full jitter uses the whole range from zero. The minimum of 100 ms applies to the ceiling, not to the pause.",
+            "In `failed`, multiply the ceiling by `random`, and add nothing."})
+    @DisplayName("The range of a pause begins at zero")
+    void fromZero(Trials<OverloadPolicy> trials) {
+        trials.each(trial -> Backoff.of(trial).ifPresent(Backoff::beginsAtZero));
+    }
+
+    @Property(kind = Kind.GOAL, points = 0, hints = {
+            "With `random` nearly 1, what does `failed` return after attempt 1, and after attempt 2?",
+            "Each failed attempt doubles the ceiling, up to 1,000 ms.",
+            "In `failed`, use a ceiling such as `100 << attempt`. In Java, `^` is not a power."})
+    @DisplayName("The ceiling doubles with each attempt")
+    void doubles(Trials<OverloadPolicy> trials) {
+        trials.each(trial -> Backoff.of(trial).ifPresent(Backoff::doubles));
+    }
+
     /** Tries both ends of the range, because an answer may just as well use {@code 1 - random}. */
     private static void canPause(Trial<OverloadPolicy> trial, long millis, String headline) {
         long longest = 0;

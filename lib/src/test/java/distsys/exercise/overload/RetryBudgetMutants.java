@@ -318,4 +318,16 @@ final class RetryBudgetMutants {
             return (long) (random * (20 << attempt));
         }
     }
+
+    static final class EqualJitter extends Base {
+        @Override long pause(int attempt, double random) {
+            return (long) ((1 + random) * (50 << attempt));
+        }
+    }
+
+    static final class FixedCeiling extends Base {
+        @Override long pause(int attempt, double random) {
+            return (long) (random * 200);
+        }
+    }
 }
