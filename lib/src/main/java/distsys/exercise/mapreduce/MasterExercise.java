@@ -40,8 +40,9 @@ import org.junit.jupiter.api.Order;
                 + "gives up the job in that case.",
         visible = @Runs(seeds = 24, length = 5, nodes = {2, 3}), submission = @Runs(seeds = 200, length = 8, nodes = {2, 3, 5}))
 @Stage(id = "assign", title = "Assign tasks", in = MasterStages.class, seeds = 2, checks = {"smallJob", "oneAtATime", "noneIdle"},
-        task = "Write `receive`, `done` and `next`. Give every free worker one waiting task. Reduce tasks wait until all map "
-                + "tasks are completed. When all parts are completed, send the user `Finished`. Ignore messages not listed here.",
+        task = "Write `receive`, `done` and `next`. Give every free worker one task that is neither running nor completed. Reduce "
+                + "tasks wait for all map tasks. Send the user `Finished` once every `out-` file is complete. "
+                + "Ignore messages not listed here.",
         calls = {"Submit(maps, parts): the job, from the user; tasks are numbered from 0",
                 "Started(): the sender is a free worker; it may arrive before Submit",
                 "Done(task): the sender has completed this MapTask or ReduceTask",
@@ -53,8 +54,9 @@ import org.junit.jupiter.api.Order;
                 @Rule(value = "It gets only one", mutant = "AllAtOnce"),
                 @Rule(value = "A running task is not waiting", mutant = "Twice"),
                 @Rule(value = "Reduce tasks wait until all map tasks are completed", mutant = "ReducesEarly"),
+                @Rule(value = "A reduce task names its file", mutant = "NoFile"),
                 @Rule(value = "The user gets Finished", mutant = "NeverDone"),
-                @Rule(value = "By then, every part has its final name", mutant = "Hasty"),
+                @Rule(value = "By then, every out- file is complete", mutant = "Hasty"),
                 @Rule(value = "Other messages are ignored", mutant = "RejectsHeartbeats")})
 @Stage(id = "crashes", title = "Dead workers", in = MasterStages.class, seeds = 1,
         checks = {"deadWorker", "idleDeath", "failedFetch", "healthyWorker"},
@@ -73,7 +75,7 @@ import org.junit.jupiter.api.Order;
                 @Rule(value = "Failed frees its sender", mutant = "IgnoresFailed")})
 @Stage(id = "files", title = "Complete files", in = MasterStages.class, seeds = 1, checks = {"halfWritten", "newNames"},
         task = "A worker can crash with its file half written. Give every execution of a reduce task a new temporary file name. "
-                + "At the first `Done` for a part, rename that file, before you send any `Finished`.",
+                + "When a part is completed, rename its file. As in stage 1, `Finished` comes last.",
         calls = {"send(user, new Rename(task.file(), \"out-\" + task.part())): gives the file its final name, atomically"},
         rules = {@Rule(value = "A file gets its final name only by a rename", mutant = "NoRename"),
                 @Rule(value = "Every execution gets a new file name", mutant = "OneFile"),
@@ -88,7 +90,8 @@ import org.junit.jupiter.api.Order;
                 @Rule(value = "It may send Done", mutant = "DoneOnlyIfBusy"),
                 @Rule(value = "It may send Failed", mutant = "FailedOnlyIfBusy"),
                 @Rule(value = "A heartbeat does not free a busy worker", mutant = "ReturnsAgainAndAgain")})
-@Stage(id = "backups", title = "Backup tasks", in = MasterStages.class, seeds = 2, checks = {"straggler", "onlySlow", "slow"},
+@Stage(id = "backups", title = "Backup tasks", in = MasterStages.class, seeds = 2,
+        checks = {"straggler", "onlySlow", "firstResult", "slow"},
         task = "When a task has run for 60 seconds, give it to one more worker, as soon as one is free. The first result counts. "
                 + "The slow worker stays busy, and keeps its map output.",
         calls = {"after(seconds(60), new Late(worker)): a timer for the task that this worker has just been given",

@@ -163,4 +163,13 @@ final class MasterStages {
             Assignments.areNeeded(shift);
         });
     }
+
+    @Property(kind = Kind.SAFETY, points = 0, hints = {
+            "Two workers report the same part while the other part is still running. What does the second `Done` change?",
+            "A part is completed only once. A later `Done` for it only frees its worker.",
+            "Send `Rename` only if `reduced.add(task.part())` is true, and `Finished` only when `reduced.size() == parts`."})
+    @DisplayName("A part that is completed twice counts once")
+    void firstResult(Trials<Node<?>> trials) {
+        trials.each(trial -> complete(trial, Plan.reducedTwice()));
+    }
 }

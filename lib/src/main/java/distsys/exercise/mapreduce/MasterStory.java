@@ -1,5 +1,6 @@
 package distsys.exercise.mapreduce;
 
+import distsys.exercise.Find;
 import distsys.judge.grade.Violation;
 import distsys.model.NodeId;
 import distsys.trace.Event;
@@ -12,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Names the assignments, reports and faults behind a master's failure. Otherwise heartbeats and data transfers would fill its story. */
@@ -38,18 +38,19 @@ final class MasterStory {
     /** A worker's last fault before this time, and its last message. */
     Violation silence(Violation wrong, NodeId worker, long by) {
         return wrong.because(fault(worker, by), "")
-                .because(last(e -> isHeard(e, worker) && e.time() <= by), "This was the master's latest message from " + worker + ".");
+                .because(Find.last(trace, e -> isHeard(e, worker) && e.time() <= by),
+                        "This was the master's latest message from " + worker + ".");
     }
 
     /** A free worker got no task. */
     Violation idle(Violation wrong, NodeId worker, long from, long until, String task) {
-        Event crash = last(e -> e.kind() == Kind.CRASH && e.time() <= from);
+        Event crash = Find.last(trace, e -> e.kind() == Kind.CRASH && e.time() <= from);
         Violation told = wrong.expected("a task for " + worker, "none");
         if (crash != null) {
-            Event given = last(e -> isAssignment(e) && e.to().equals(crash.node()) && e.time() <= from);
+            Event given = Find.last(trace, e -> isAssignment(e) && e.to().equals(crash.node()) && e.time() <= from);
             told = silence(told, crash.node(), from).because(given, "");
         }
-        return told.because(last(e -> isHeard(e, worker) && e.time() <= from), worker + " was free.")
+        return told.because(Find.last(trace, e -> isHeard(e, worker) && e.time() <= from), worker + " was free.")
                 .overdue(from, until, worker + " got no task, although " + task + " was waiting");
     }
 
@@ -58,20 +59,23 @@ final class MasterStory {
         String missing = "the master did not send Finished";
         Tasks.Loss loss = tasks.lost();
         if (loss != null) {
-            return wrong.because(last(e -> isHeard(e, loss.crash().node()) && e.type().equals("Done") && e.seq() < loss.crash().seq()), "")
+            Event done = Find.last(trace,
+                    e -> isHeard(e, loss.crash().node()) && e.type().equals("Done") && e.seq() < loss.crash().seq());
+            return wrong.because(done, "")
                     .because(loss.crash(), "The output of " + loss.map() + " was lost here.")
                     .because(loss.reduce(), "This task still names " + loss.crash().node() + " as the source of that output.")
                     .overdue(Math.min(loss.reduce().time(), deadline), deadline, missing);
         }
         Event open = unreported(deadline);
-        Event report = last(e -> isHeard(e, e.from()) && !e.type().equals("Alive") && e.time() <= deadline);
-        Event given = last(e -> isAssignment(e) && e.time() <= deadline);
+        Event report = Find.last(trace, e -> isHeard(e, e.from()) && !e.type().equals("Alive") && e.time() <= deadline);
+        Event given = Find.last(trace, e -> isAssignment(e) && e.time() <= deadline);
         Violation told = wrong.because(report, "From here to the deadline, the master heard nothing but heartbeats.");
         if (open != null) {
             Event fault = fault(open.to(), deadline);
             told = told.because(open, assignment(open) + " No Done for it arrived in time.").because(fault, "");
             if (fault != null) {
-                told = told.because(first(e -> isHeard(e, open.to()) && e.seq() > fault.seq()), open.to() + " was heard from again.");
+                told = told.because(Find.first(trace, e -> isHeard(e, open.to()) && e.seq() > fault.seq()),
+                        open.to() + " was heard from again.");
             }
         }
         long from = Stream.of(report, given).filter(Objects::nonNull).mapToLong(Event::time).max().orElse(0);
@@ -95,23 +99,24 @@ final class MasterStory {
         for (Event done : tasks.done().stream().filter(e -> Tasks.name(e).startsWith("reduce")).limit(3).toList()) {
             told = told.because(done, done.from() + " had completed " + Tasks.name(done) + ".");
         }
-        return told.because(first(e -> e.kind() == Kind.SEND && e.type().equals("Finished")), "")
-                .because(first(e -> e.kind() == Kind.DELIVER && e.type().equals("Finished")), file + " did not exist yet.");
+        return told.because(Find.first(trace, e -> e.kind() == Kind.SEND && e.type().equals("Finished")), "")
+                .because(Find.first(trace, e -> e.kind() == Kind.DELIVER && e.type().equals("Finished")), file + " did not exist yet.");
     }
 
     /** The executions that wrote to this file, or to the one that was renamed to it. */
     Violation wrongFile(Violation wrong, String file, long at) {
-        Event rename = last(e -> e.kind() == Kind.SEND && e.type().equals("Rename") && e.time() <= at && field(e, "to").equals(file));
+        Event rename = Find.last(trace, e -> e.kind() == Kind.SEND && e.type().equals("Rename") && e.time() <= at
+                && field(e, "to").equals(file));
         String written = rename == null ? file : field(rename, "from");
         Violation told = wrong.because(rename, "");
         for (Event given : tasks.given().stream().filter(e -> field(e, "file").equals(written)).limit(2).toList()) {
             String early = tasks.areMapsDone(given.time()) ? "" : " Not all map tasks were completed yet.";
-            Event write = first(e -> e.kind() == Kind.SEND && e.type().equals("Write") && e.from().equals(given.to())
+            Event write = Find.first(trace, e -> e.kind() == Kind.SEND && e.type().equals("Write") && e.from().equals(given.to())
                     && e.seq() > given.seq() && field(e, "file").equals(written));
             told = told.because(given, given.to() + " was told to append to " + written + "." + early)
                     .because(write, "").because(fault(given.to(), at), "");
         }
-        return told.because(last(e -> e.time() <= at), "A reader of " + file + " now saw " + wrong.got() + ".");
+        return told.because(Find.last(trace, e -> e.time() <= at), "A reader of " + file + " now saw " + wrong.got() + ".");
     }
 
     static String assignment(Event given) {
@@ -125,23 +130,15 @@ final class MasterStory {
     }
 
     private Event fault(NodeId worker, long by) {
-        return last(e -> e.time() <= by && (FAULTS.contains(e.kind()) ? worker.equals(e.node())
+        return Find.last(trace, e -> e.time() <= by && (FAULTS.contains(e.kind()) ? worker.equals(e.node())
                 : e.kind() == Kind.CUT && List.of(e.payload().split(" ")).contains(worker.name())));
     }
 
-    private static boolean isAssignment(Event e) {
+    static boolean isAssignment(Event e) {
         return e.kind() == Kind.SEND && e.from().index() == 0 && !Tasks.name(e).isEmpty();
     }
 
     private static boolean isHeard(Event e, NodeId sender) {
         return e.kind() == Kind.DELIVER && e.node().index() == 0 && e.from().equals(sender);
-    }
-
-    private Event first(Predicate<Event> test) {
-        return trace.events().stream().filter(test).findFirst().orElse(null);
-    }
-
-    private Event last(Predicate<Event> test) {
-        return trace.events().reversed().stream().filter(test).findFirst().orElse(null);
     }
 }

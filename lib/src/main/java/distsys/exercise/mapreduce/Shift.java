@@ -71,7 +71,14 @@ final class Shift {
         Settings settings = trial.settings().withFifo(true).withUntil(END).withFaults(faults);
         // In a large job, reading the fields after each event would cost more than the run.
         if (maps + parts > LARGE) settings = settings.withEvents(Settings.KEEP).withKeep(Settings.KEEP, false);
-        outcome = trial.run(settings, nodes);
+        try {
+            outcome = trial.run(settings, nodes);
+        } catch (IllegalStateException ourNodeFailed) {
+            // That leaves no trace, so only a second run can show whether the master caused it.
+            nodes.set(1, () -> new NullFile.TolerantUser(maps, parts));
+            NullFile.reject(trial.run(settings, nodes).trace());
+            throw ourNodeFailed;
+        }
         user = (UserProgram) outcome.nodes().get(1);
         tasks = new Tasks(outcome.trace(), maps, parts);
     }

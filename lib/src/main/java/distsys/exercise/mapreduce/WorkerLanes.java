@@ -1,5 +1,6 @@
 package distsys.exercise.mapreduce;
 
+import distsys.exercise.Find;
 import distsys.model.NodeId;
 import distsys.see.Shown;
 import distsys.see.StateTimeline;
@@ -30,7 +31,7 @@ final class WorkerLanes {
         var seen = new HashSet<String>();
         for (Event given : executions) {
             String task = Tasks.name(given).replace(" task", ""), fate = seen.add(task) ? "" : "redo ";
-            Event end = trace.events().stream().filter(e -> e.time() <= until && ends(e, given)).findFirst().orElse(null);
+            Event end = Find.first(trace, e -> e.time() <= until && ends(e, given));
             if (end != null && end.kind() == Kind.CRASH) fate = "lost ";
             else if (end != null && end.type().equals("Failed")) fate = "failed ";
             Duration stop = Duration.ofNanos(end == null ? until : end.time());

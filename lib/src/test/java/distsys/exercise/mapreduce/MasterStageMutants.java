@@ -81,4 +81,10 @@ final class MasterStageMutants {
             super.receive(from, message);
         }
     }
+
+    static final class NoFile extends BaseMaster {
+        @Override String file(int part) {
+            return null;
+        }
+    }
 }
