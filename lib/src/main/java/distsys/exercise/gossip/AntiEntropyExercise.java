@@ -19,10 +19,13 @@ import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
 import distsys.model.Node;
+import distsys.see.Shown;
+import distsys.see.StateTimeline;
 import distsys.see.view.Description;
 import distsys.see.view.Template;
 import distsys.trace.Event;
 import distsys.trace.Times;
+import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
@@ -79,6 +82,21 @@ public final class AntiEntropyExercise implements Exercise {
         var cards = new Description.Cards(Template.of("{items." + AntiEntropyStages.KEY + ".value}"), null, null, null);
         return new Description(null, null, cards, Description.NONE.messages(), Description.NONE.places(), Description.NONE.focus(),
                 List.of());
+    }
+
+    @Override public Shown picture(Trace failing, List<Description.Mark> marks) {
+        // The rows explain a wrong read of the stages' key, if any node has held a value. An answer that throws has no marks.
+        String key = AntiEntropyStages.KEY;
+        boolean isRead = failing.events().stream().anyMatch(Exchanges.naming(key).and(e -> e.type().equals("Read")));
+        boolean isHeld = failing.changes().values().stream().map(fields -> fields.getOrDefault("items", ""))
+                .anyMatch(items -> items.contains(key) && items.contains("value=\""));
+        if (marks.isEmpty() || !isRead || !isHeld) return null;
+        String version = " v{items." + key + ".number} by {items." + key + ".by}";
+        String item = "{items." + key + ".value}" + version + " | deleted" + version;
+        return StateTimeline.of(failing, List.of()).states(item).message("Items", item)
+                .message("Write", "write {value} | delete").message("Read", "read")
+                .title("Each node's value of “" + key + "”").subtitle("v3 by n1 means version number 3, written by n1")
+                .violation(marks.getLast().event(), marks.getLast().label());
     }
 
     @Order(1)

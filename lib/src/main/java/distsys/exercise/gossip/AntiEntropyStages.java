@@ -8,6 +8,7 @@ import static java.time.Duration.ofMillis;
 
 import distsys.algo.gossip.Item;
 import distsys.algo.gossip.Sync;
+import distsys.exercise.Find;
 import distsys.exercise.Interview;
 import distsys.exercise.Interview.Answer;
 import distsys.exercise.Interview.Question;
@@ -163,9 +164,9 @@ final class AntiEntropyStages {
 
     private static Violation explained(Violation wrong, int reader, String before) {
         Predicate<Event> updates = received(0, "Write").or(received(reader, "Items"));
-        Event read = Exchanges.last(wrong.trace(), received(reader, "Read"));
+        Event read = Find.last(wrong.trace(), received(reader, "Read"));
         Violation told = showing(showing(wrong, updates, 4, ""), received(0, "Digest"), 2, "")
-                .because(Exchanges.last(wrong.trace(), updates), before);
+                .because(Find.last(wrong.trace(), updates), before);
         return endingAt(told, e -> e.equals(read), "This read should have returned " + wrong.expected() + ".");
     }
 }

@@ -9,6 +9,7 @@ import static distsys.judge.grade.Violation.broken;
 import distsys.algo.gossip.Item;
 import distsys.algo.gossip.Item.Version;
 import distsys.algo.gossip.Sync;
+import distsys.exercise.Find;
 import distsys.judge.grade.Trial;
 import distsys.model.Node;
 import distsys.model.NodeId;
@@ -91,7 +92,7 @@ final class Endurance {
     private static void twice(Heard run, Function<Sync.Items, Collection<String>> keys, String what) {
         long named = run.answers.stream().mapToLong(answer -> Set.copyOf(keys.apply(answer)).size()).sum();
         if (named >= 2 * KEYS) return;
-        Event repeated = Exchanges.last(run.trace, received(0, "Digest").or(received(0, "Items")));
+        Event repeated = Find.last(run.trace, received(0, "Digest").or(received(0, "Items")));
         var wrong = broken("An answer is incomplete or missing.", what + ", and did so again, as if the answer had been lost.")
                 .expected(KEYS + " keys in each of the two answers", named + " keys in all").in(run.trace);
         throw endingAt(wrong, e -> e.equals(repeated), "Each of the two requests needed " + KEYS + " keys; they got " + named + " in all.");
@@ -114,8 +115,8 @@ final class Endurance {
         Predicate<Event> complete = naming("mine").and(naming("theirs"));
         var wrong = broken("A death certificate is gone.", story + " A node that was cut off may still have the old value.")
                 .expected("both keys in the digest", run.last.versions().keySet()).in(run.trace)
-                .because(Exchanges.last(run.trace, received(0, "Write")), "This deleted the key.")
-                .because(Exchanges.last(run.trace, sent(0, "Digest").and(complete)), "");
+                .because(Find.last(run.trace, received(0, "Write")), "This deleted the key.")
+                .because(Find.last(run.trace, sent(0, "Digest").and(complete)), "");
         throw endingAt(wrong, sent(0, "Digest").and(complete.negate()), "This was the first digest without both death certificates.");
     }
 

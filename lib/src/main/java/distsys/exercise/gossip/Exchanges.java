@@ -1,5 +1,6 @@
 package distsys.exercise.gossip;
 
+import distsys.exercise.Find;
 import distsys.judge.grade.Violation;
 import distsys.trace.Event;
 import distsys.trace.Kind;
@@ -26,7 +27,7 @@ final class Exchanges {
 
     /** Ends the story at the first such event of the violation's trace, if there is one. */
     static Violation endingAt(Violation wrong, Predicate<Event> test, String remark) {
-        Event event = first(wrong.trace(), test);
+        Event event = Find.first(wrong.trace(), test);
         return event == null ? wrong : wrong.in(wrong.trace(), event).because(event, remark);
     }
 
@@ -49,23 +50,13 @@ final class Exchanges {
         Trace trace = wrong.trace();
         Predicate<Event> writes = naming(key).and(e -> e.kind() == Kind.DELIVER && e.type().equals("Write"));
         Violation told = showing(wrong, writes, 3, "");
-        Event write = last(trace, writes);
+        Event write = Find.last(trace, writes);
         if (write != null) {
-            Event digest = first(trace, received(write.node().index(), "Digest").and(e -> e.seq() > write.seq()));
+            Event digest = Find.first(trace, received(write.node().index(), "Digest").and(e -> e.seq() > write.seq()));
             told = told.because(write, "This was the last write of " + key + ".")
                     .because(digest, "This was the first digest to reach " + write.node() + " after that write.");
         }
-        told = told.because(last(trace, received(reader, "Items").and(naming(key))), "");
+        told = told.because(Find.last(trace, received(reader, "Items").and(naming(key))), "");
         return endingAt(told, received(reader, "Read").and(naming(key)), remark);
-    }
-
-    /** Null if there is none. */
-    static Event first(Trace trace, Predicate<Event> test) {
-        return trace.events().stream().filter(test).findFirst().orElse(null);
-    }
-
-    /** Null if there is none. */
-    static Event last(Trace trace, Predicate<Event> test) {
-        return trace.events().reversed().stream().filter(test).findFirst().orElse(null);
     }
 }

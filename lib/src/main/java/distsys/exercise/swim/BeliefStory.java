@@ -1,13 +1,13 @@
 package distsys.exercise.swim;
 
 import distsys.algo.swim.Status;
+import distsys.exercise.Find;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Violation;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /** A rule is judged call by call, so the last call is the mistake. The story adds how the claim in it came about. */
 final class BeliefStory {
@@ -30,7 +30,7 @@ final class BeliefStory {
     private static Violation inRun(Violation wrong, String remark) {
         if (wrong.trace().isCutOff()) return wrong;
         List<Event> events = wrong.trace().events();
-        Violation told = wrong.because(first(events.reversed(), e -> e.kind().runsHandler()), remark);
+        Violation told = wrong.because(Find.last(events, e -> e.kind().runsHandler()), remark);
         for (Event fault : events.reversed().stream().filter(e -> FAULTS.contains(e.kind())).limit(2).toList()) {
             told = told.because(fault, "");
         }
@@ -40,10 +40,6 @@ final class BeliefStory {
     }
 
     private static Event claim(List<Event> events, String text) {
-        return first(events, e -> e.kind() == Kind.SEND && e.payload().contains(text));
-    }
-
-    private static Event first(List<Event> events, Predicate<Event> test) {
-        return events.stream().filter(test).findFirst().orElse(null);
+        return Find.first(events, e -> e.kind() == Kind.SEND && e.payload().contains(text));
     }
 }
