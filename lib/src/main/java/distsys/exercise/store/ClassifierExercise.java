@@ -13,6 +13,7 @@ import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
+import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Order;
         explanation = "The two halves look at different times, and only the first one counts requests without a response. If you look at "
                 + "responses alone, every store is available.",
         visible = @Runs(seeds = 60, length = 12, nodes = 1), submission = @Runs(seeds = 600, length = 40, nodes = 1))
-@Stage(id = "partition", title = "During the partition", checks = {"exampleCut", "cut", "rareCuts"}, seeds = 30,
+@Stage(id = "partition", title = "During the partition", checks = {"exampleCut", "cut", "rareCuts", "endOfCut"}, seeds = 30,
         task = "Start the label with `PC` if a request sent during the partition was never answered, and otherwise with `PA`. "
                 + "For now, end it with `/EL`.",
         calls = {
@@ -33,10 +34,11 @@ import org.junit.jupiter.api.Order;
             @Rule(value = "An unanswered request during the partition means PC", mutant = "AnswersOnly"),
             @Rule(value = "One is enough", mutant = "ThreeNines"),
             @Rule(value = "The partition includes the moment of the cut", mutant = "AfterTheCut"),
+            @Rule(value = "It excludes the moment of healing", mutant = "IncludesHealed"),
             @Rule(value = "Requests sent outside it do not count", mutant = "AlwaysCut"),
             @Rule(value = "Otherwise the label starts with PA", mutant = "NeedsARequest"),
             @Rule(value = "The label has both halves", mutant = "FirstHalfOnly")})
-@Stage(id = "latency", title = "The latency", checks = {"exampleCalm", "calm"}, seeds = 30,
+@Stage(id = "latency", title = "The latency", checks = {"exampleCalm", "calm", "startOfCalm"}, seeds = 30,
         task = "End the label with `/EL` if the answered requests that were sent outside the partition took less than `far` on average, "
                 + "and otherwise with `/EC`. Don't round to milliseconds.",
         calls = "far: the shortest round trip to another region",
@@ -45,6 +47,7 @@ import org.junit.jupiter.api.Order;
             @Rule(value = "Only answered requests count", mutant = "DividesByAll"),
             @Rule(value = "Only those sent outside the partition count", mutant = "AllTimes"),
             @Rule(value = "That includes those sent after it", mutant = "BeforeOnly"),
+            @Rule(value = "It includes one sent at the moment of healing", mutant = "SkipsHealed"),
             @Rule(value = "EL needs an average of less than far", mutant = "AtMost"),
             @Rule(value = "Times are not rounded to milliseconds", mutant = "WholeMillis")})
 public final class ClassifierExercise implements Exercise {
@@ -152,6 +155,30 @@ public final class ClassifierExercise implements Exercise {
         trials.each(trial -> {
             if (trial.seed() == 1) edges(trial, ClassifierExercise::firstHalf);
         });
+    }
+
+    @Property(kind = Kind.SAFETY, points = 0, hints = {
+            "When was the unanswered request sent? Compare that with `healed`.",
+            "The partition lasts until `healed`, exclusive: at that moment it is already over.",
+            "A request counts only if its `at()` is strictly before `healed`: use `<`, not `<=`."})
+    @DisplayName("A request sent exactly at healed is outside the partition")
+    void endOfCut(Trials<Classifier> trials) {
+        trials.each(trial -> atHealing(trial, ClassifierExercise::firstHalf, null));
+    }
+
+    @Property(kind = Kind.SAFETY, points = 0, hints = {
+            "When was the slowest request sent? Is it in your average?",
+            "The partition lasts until `healed`, exclusive: at that moment it is already over.",
+            "Include the requests whose `at()` equals `healed`: use `>=`, not `>`."})
+    @DisplayName("A request sent exactly at healed counts toward the average")
+    void startOfCalm(Trials<Classifier> trials) {
+        trials.each(trial -> atHealing(trial, ClassifierExercise::secondHalf, Duration.ofMillis(700)));
+    }
+
+    private static void atHealing(Trial<Classifier> trial, Half half, Duration took) {
+        Watched it = Watched.atHealing(took);
+        trial.illustrate(() -> it.picture("One request is sent just as the partition heals"));
+        half.check(trial, trial.make(), it);
     }
 
     private static void example(Trial<Classifier> trial, Half half, String finding) {

@@ -69,7 +69,7 @@ final class Watched {
         isExact = true;
     }
 
-    /** No request during the cut, or a single one near an end of it that decides the result. Exactly at healed, either reading is fine. */
+    /** No request during the cut, or a single one near an end of it that decides the result. Exactly at healed, no points are at stake. */
     static List<Watched> edges() {
         var edges = new ArrayList<Watched>();
         edges.add(new Watched(List.of()));
@@ -78,6 +78,11 @@ final class Watched {
             edges.add(new Watched(List.of(new Asked(CLIENT, true, at, Duration.ofMillis(700)))));
         }
         return edges;
+    }
+
+    /** One request, sent exactly at healed, decides the result. Only stages ask this. {@code took} is null for no response. */
+    static Watched atHealing(Duration took) {
+        return new Watched(List.of(new Asked(CLIENT, true, HEALED, took)));
     }
 
     /** A PC/EC store with few enough requests to judge by eye. */

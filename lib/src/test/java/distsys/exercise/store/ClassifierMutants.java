@@ -247,4 +247,18 @@ final class ClassifierMutants {
             return super.letters(all, cut, healed, far).substring(0, 2);
         }
     }
+
+    /** For the first stage: ends the partition a moment late. */
+    static final class IncludesHealed extends Base {
+        @Override boolean isIn(Asked a, Duration cut, Duration healed) {
+            return a.at().equals(healed) || super.isIn(a, cut, healed);
+        }
+    }
+
+    /** For the second stage: counts a request at healed for neither half. */
+    static final class SkipsHealed extends Base {
+        @Override public String letters(List<Asked> all, Duration cut, Duration healed, Duration far) {
+            return super.letters(all.stream().filter(a -> !a.at().equals(healed)).toList(), cut, healed, far);
+        }
+    }
 }
