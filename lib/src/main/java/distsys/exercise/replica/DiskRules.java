@@ -1,5 +1,6 @@
 package distsys.exercise.replica;
 
+import distsys.exercise.Find;
 import distsys.judge.grade.Violation;
 import distsys.model.NodeId;
 import distsys.run.Halt;
@@ -41,7 +42,7 @@ final class DiskRules {
         if (breach == null && turn.after().hasLog() && last.after().hasLog()) breach = lostEntries(turn, last, promise);
         if (breach == null) breach = wrongStart(turn, last);
         if (breach == null) return;
-        Event crash = last.effects(Kind.CRASH).findFirst().orElse(null);
+        Event crash = Find.first(last.effects(), e -> e.kind() == Kind.CRASH);
         report.accept(crash == null ? breach : breach.after(last.trigger(), "").after(crash, interruption(last)));
     }
 

@@ -11,7 +11,10 @@ import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
+import distsys.see.Shown;
+import distsys.see.view.Description;
 import distsys.trace.Event;
+import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -49,10 +52,11 @@ import org.junit.jupiter.api.Order;
         task = "Write `adoptTerm`, `onRequestVote` and `onVote`. A candidate with votes from a majority becomes the leader and calls "
                 + "`leads(currentTerm)`. It sends no heartbeats yet, so it will soon be replaced.",
         calls = {
-                "adoptTerm(later): rule 1. Take the term, clear votedFor, and become a follower",
+                "adoptTerm(later): rule 1. Take the term, clear votedFor, and become a follower. Nothing else clears votedFor",
                 "onRequestVote(from, m): rules 1 and 3. Grant the vote if m.term() is your term and you have voted for nobody else; "
                         + "only then record it and reset the timer. Always reply with Vote(currentTerm, granted)",
-                "onVote(from, m): rule 3. Only a candidate counts, and only granted votes of its current term",
+                "onVote(from, m): rule 3. Only a candidate counts, and only granted votes of its current term. Each voter "
+                        + "counts once, and startElection must have forgotten earlier votes",
                 "servers().size(): the number of servers; a majority is more than half",
                 "leads(currentTerm): announces the win. Without it, the checks see no leader"},
         rules = {
@@ -88,6 +92,7 @@ import org.junit.jupiter.api.Order;
                 @Rule(value = "Only a leader sends them", mutant = "HeartbeatsGoOn"),
                 @Rule(value = "A heartbeat resets the election timer", mutant = "Impatient"),
                 @Rule(value = "One of an earlier term does not", mutant = "ListensToOldLeaders"),
+                @Rule(value = "A follower keeps votedFor", mutant = "ClearsItsVoteLater"),
                 @Rule(value = "A candidate follows the leader of its term", mutant = "KeepsCampaigning")})
 @Stage(id = "step-down", title = "Stepping down", in = ElectionStages.class, checks = {"stepsDown", "again"}, seeds = 2,
         shows = "Your old leader returns and steps down",
@@ -109,6 +114,10 @@ public final class ElectionExercise implements LabPart {
     /** More elections than this in a calm run of 1.5 s are no coincidence. */
     private static final int UNSTABLE = 3;
     private static final String MINORITY = "A server leads without a majority.";
+
+    @Override public Shown picture(Trace failing, List<Description.Mark> marks) {
+        return marks.isEmpty() || failing.changes().isEmpty() ? null : TermsPicture.of(failing, marks.getLast());
+    }
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 3, rules = {

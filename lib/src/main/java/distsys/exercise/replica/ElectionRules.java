@@ -2,6 +2,7 @@ package distsys.exercise.replica;
 
 import distsys.model.NodeId;
 import distsys.trace.Event;
+import distsys.trace.Kind;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -20,7 +21,7 @@ final class ElectionRules {
     private final Map<Ballot, Event> granted = new HashMap<>();
     /** The others whose votes have reached each candidate. */
     private final Map<Ballot, Set<NodeId>> voters = new HashMap<>();
-    /** Whether an ElectionTimeout has passed without a request. It is then a tick, on which a candidate may repeat its request. */
+    /** Whether ElectionTimeout has turned out to be a tick, on which a candidate may repeat its request. */
     private boolean ticks;
 
     ElectionRules(Seen run, Consumer<Breach> report) {
@@ -33,12 +34,17 @@ final class ElectionRules {
         if (message.term() > turn.before().term()) laterTerm(turn, message);
         else if (message.term() > 0 && message.term() < turn.before().term()) earlierTerm(turn, message);
         if (turn.trigger().type().equals("ElectionTimeout")) {
-            if (turn.sent("RequestVote") == Rpc.OTHER) ticks = true;
-            else campaign(turn);
+            if (turn.sent("RequestVote") != Rpc.OTHER) campaign(turn);
+            else if (isTick(turn)) ticks = true;
         }
         if (message.is("RequestVote") && turn.sent("Vote").agrees()) vote(turn, message);
         if (message.is("Vote")) count(turn, message);
         roles(turn, message);
+    }
+
+    /** An ordinary Raft may ignore a timeout too, as a leader or if it is outdated. But only a tick keeps a follower waiting. */
+    private static boolean isTick(Turn timeout) {
+        return !timeout.before().leads() && timeout.after().term() == timeout.before().term() && timeout.has(Kind.SET);
     }
 
     private void laterTerm(Turn turn, Rpc message) {

@@ -54,11 +54,12 @@ import org.junit.jupiter.api.Order;
                         + "prevLogIndex plus the number of entries. Commit up to the smaller of index and leaderCommit, and reply with "
                         + "Appended(currentTerm, true, index)",
                 "onAppended(from, m): rule 9. On a success in the term that you lead, raise matchIndex to m.index() and nextIndex to "
-                        + "one more; never lower them. Then call advanceCommitIndex()",
+                        + "one more; never lower them. Then call advanceCommitIndex(). Every win must still reset matchIndex to 0",
                 "advanceCommitIndex(): rule 11. Commit up to the highest index that a majority has, going by matchIndex and counting "
                         + "yourself",
                 "commitUpTo(index): raises commitIndex one step at a time, and commits each entry",
-                "commit(index, command): applies an entry's command and answers the client. Call it once per index, in order"},
+                "commit(index, command): applies an entry's command and answers the client for which propose returned that "
+                        + "index. Call it once per index, in order"},
         rules = {
                 @Rule(value = "A follower appends only what it lacks", mutant = "AppendsAgain"),
                 @Rule(value = "It acknowledges the message's last index", mutant = "ConfirmsItsWholeLog"),

@@ -48,9 +48,10 @@ import org.junit.jupiter.api.Order;
                 + "before you send, count or acknowledge them.",
         calls = {
                 "List.copyOf(log): a copy for the State record",
-                "save(): rule 13. Call it in propose, and in onAppendEntries before you commit or reply",
+                "save(): rule 13. Call it in propose, and in onAppendEntries before you commit or reply. Replacing an entry "
+                        + "is a change too",
                 "begin(): rule 15. Restore the entries with log.addAll(…), but leave commitIndex at 0; the leader will say what is "
-                        + "committed"},
+                        + "committed. Start the election timer as before"},
         rules = {
                 @Rule(value = "The log survives a crash", mutant = "ForgetsItsLog"),
                 @Rule(value = "A leader saves its entries", mutant = "SavesOnlyAsFollower"),

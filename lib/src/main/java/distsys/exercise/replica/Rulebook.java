@@ -1,5 +1,6 @@
 package distsys.exercise.replica;
 
+import distsys.exercise.Find;
 import distsys.judge.grade.Violation;
 import distsys.trace.Kind;
 import java.util.ArrayList;
@@ -52,7 +53,7 @@ final class Rulebook {
         if (all.isEmpty()) return DiskRules.withLastInterruption(violation, run, last);
         Breach first = all.getFirst();
         // The first time may have done no harm.
-        Breach latest = all.stream().filter(one -> one.rule() == first.rule()).reduce(first, (_, later) -> later);
+        Breach latest = Find.last(all, one -> one.rule() == first.rule());
         Violation told = first.addTo(violation);
         return latest.at().equals(first.at()) ? told : told.because(latest.at(), "Rule " + first.rule() + " again: " + latest.fact() + ".");
     }

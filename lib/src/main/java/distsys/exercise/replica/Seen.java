@@ -3,6 +3,7 @@ package distsys.exercise.replica;
 import distsys.algo.replica.Replica;
 import distsys.algo.replica.Replica.NotLeader;
 import distsys.algo.replica.Replica.Noted;
+import distsys.exercise.Find;
 import distsys.exercise.Interview;
 import distsys.exercise.Interview.Answer;
 import distsys.model.NodeId;
@@ -127,12 +128,12 @@ final class Seen {
 
     /** Null if there is no such event. */
     Event first(Predicate<Event> test) {
-        return trace().events().stream().filter(test).findFirst().orElse(null);
+        return Find.first(trace(), test);
     }
 
     /** Null if there is no such event. */
     Event last(Predicate<Event> test) {
-        return trace().events().reversed().stream().filter(test).findFirst().orElse(null);
+        return Find.last(trace(), test);
     }
 
     /** The links that were cut, in the order of the plan. */

@@ -47,6 +47,7 @@ import org.junit.jupiter.api.Order;
                 + "service.",
         calls = {
                 "begin(): rule 16. Restore the three snapshot fields, and start commitIndex at snapshotIndex",
+                "save(): a server may crash inside compact, so one write must hold both the snapshot and the shortened log",
                 "install(snapshotIndex, snapshot): makes the service continue from the snapshot. Call it only if there is one"},
         rules = {
                 @Rule(value = "The service is given the snapshot", mutant = "LeavesTheServiceEmpty"),

@@ -1,5 +1,6 @@
 package distsys.exercise.replica;
 
+import distsys.exercise.Find;
 import distsys.exercise.replica.Seen.Committed;
 import distsys.exercise.replica.Seen.Led;
 import distsys.judge.grade.Violation;
@@ -35,8 +36,9 @@ final class Stories {
 
     /** The timeout that began an unnecessary election, and what its server had last heard. */
     Violation replacement(Violation violation, Led next) {
-        Event timeout = Turn.all(run).stream().filter(turn -> turn.server().equals(next.who()) && speaksUnasked(turn))
-                .map(Turn::trigger).filter(e -> e.seq() < next.at().seq()).reduce(null, (_, later) -> later);
+        Turn campaign = Find.last(Turn.all(run), turn -> turn.server().equals(next.who()) && speaksUnasked(turn)
+                && turn.trigger().seq() < next.at().seq());
+        Event timeout = campaign == null ? null : campaign.trigger();
         if (timeout == null) return violation;
         Event heard = run.last(e -> e.seq() < timeout.seq() && isHeardBy(e, next.who().index()));
         return violation.because(heard == null ? null : cause(heard), "")

@@ -35,6 +35,24 @@ class DrillsTest {
                         }"""), DrillsTest::allDrills);
     }
 
+    @Test void aLeaderThatIgnoresItsTimeoutDoesNotTick() throws IOException {
+        // Once it has led, this server repeats its term as a candidate.
+        AnswerSource answer = solution("snapshots", "restart").replace("int currentTerm;", "int currentTerm; boolean hasLed;")
+                .replace("cancel(new ElectionTimeout());", "hasLed = true;")
+                .replace("-> startElection();", """
+                        -> {
+                            if (hasLed && role == Role.CANDIDATE) currentTerm--;
+                            if (role != Role.LEADER) startElection();
+                        }""");
+        passes(answer, trial -> {
+            Play play = Play.recorded(trial, 3);
+            int old = play.leader();
+            play.pass(400).cut(old).leader();
+            Seen run = play.heal().pass(120).cutAll().pass(700).seen();
+            assertEquals(List.of(2), Rulebook.breaches(run, Long.MAX_VALUE, false).stream().map(Breach::rule).distinct().toList());
+        });
+    }
+
     @Test void theListMayBeginWithTheSnapshotsLastEntry() throws IOException {
         AnswerSource answer = solution("snapshots", "restart")
                 .replace("log.addAll(saved.log());", "log.addAll(saved.log()); if (log.isEmpty()) log.add(new Entry(0, null));")

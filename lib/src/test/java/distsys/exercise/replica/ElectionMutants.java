@@ -370,6 +370,19 @@ final class ElectionMutants {
         }
     }
 
+    /** Waits until the election is long over, so no rival gets the vote, and only the stage on heartbeats notices. */
+    static class ClearsItsVoteLater extends Right {
+        int heardTerm, heartbeats;
+
+        @Override void append(NodeId leader, AppendEntries m) {
+            super.append(leader, m);
+            if (m.term() != currentTerm) return;
+            heartbeats = heardTerm == currentTerm ? heartbeats + 1 : 1;
+            heardTerm = currentTerm;
+            if (heartbeats > 3) votedFor = null;
+        }
+    }
+
     static class IgnoresOldLeaders extends Right {
         @Override void append(NodeId leader, AppendEntries m) {
             if (m.term() == currentTerm) super.append(leader, m);
