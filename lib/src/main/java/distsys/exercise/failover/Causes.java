@@ -1,6 +1,7 @@
 package distsys.exercise.failover;
 
 import distsys.algo.failover.Controller;
+import distsys.exercise.Find;
 import distsys.exercise.failover.Plan.Outage;
 import distsys.exercise.failover.Service.Lead;
 import distsys.judge.grade.Violation;
@@ -9,9 +10,9 @@ import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Times;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Finds the events that explain a violation. The trace may be cut off, so every search may return null. */
 record Causes(Service run) {
@@ -20,7 +21,7 @@ record Causes(Service run) {
 
     /** Where the write went, and what the controller knew when it chose a server without it. */
     Violation ofLoss(Violation found, String write, Event done, Lead lead) {
-        Event taken = first(run.trace.events(), e -> e.kind() == Kind.DELIVER && e.node().equals(done.node())
+        Event taken = Find.first(run.trace, e -> e.kind() == Kind.DELIVER && e.node().equals(done.node())
                 && Service.mentions(e, write));
         return ofChoice(found, lead).because(taken, "").because(done, "The write " + write + " is acknowledged.")
                 .because(lead.event(), "The new primary lacks " + write + ".");
@@ -36,12 +37,13 @@ record Causes(Service run) {
         String who = servers.isEmpty() ? "No server has" : servers.size() == 1 ? "Only " + servers.getFirst() + " has"
                 : String.join(" and ", servers) + " have";
         return withLatest(found, replies, lead.epoch())
-                .because(first(run.orders, e -> Service.epoch(e) == lead.epoch()), "This is the first use of epoch " + lead.epoch() + ".")
+                .because(Find.first(run.orders, e -> Service.epoch(e) == lead.epoch()),
+                        "This is the first use of epoch " + lead.epoch() + ".")
                 .because(promotion, "Your controller chooses " + promotion.to() + ". " + who + " replied for epoch " + lead.epoch() + ".");
     }
 
     Violation ofSecondPrimary(Violation found, Lead second) {
-        Lead earlier = first(run.leads, lead -> lead.epoch() == second.epoch() && lead.server() != second.server());
+        Lead earlier = Find.first(run.leads, lead -> lead.epoch() == second.epoch() && lead.server() != second.server());
         if (earlier != null) found = ofChoice(found, earlier).because(earlier.event(), "");
         return found.because(promotion(second), "Your controller promotes n" + second.server() + ", but epoch " + second.epoch()
                 + " already has a primary.").because(second.event(), "");
@@ -60,7 +62,7 @@ record Causes(Service run) {
         Event heard = lastSign(old, begun.time());
         String silence = silence(primary, heard, begun);
         if (old != null) {
-            Event latest = first(run.orders.reversed(), e -> e.type().equals("Promote") && e.seq() < begun.seq());
+            Event latest = Find.last(run.orders, e -> e.type().equals("Promote") && e.seq() < begun.seq());
             if (latest != null && latest.to().index() != primary && Service.epoch(latest) == old.epoch()) {
                 found = found.because(latest, "Your controller also promotes " + latest.to() + " for epoch " + old.epoch() + ".");
             }
@@ -81,9 +83,8 @@ record Causes(Service run) {
         // A heartbeat may still be in flight when the outage begins.
         Event heard = lastSign(old, at + PATIENCE / 2);
         long due = (heard == null ? 0 : heard.time()) + PATIENCE;
-        Event back = first(run.beats, e -> e.from().index() == primary && e.time() > at + PATIENCE / 2);
-        Event look = run.atController(Kind.FIRE).filter(e -> e.time() > due && (back == null || e.seq() < back.seq()))
-                .findFirst().orElse(null);
+        Event back = Find.first(run.beats, e -> e.from().index() == primary && e.time() > at + PATIENCE / 2);
+        Event look = Find.first(run.atController(Kind.FIRE).toList(), e -> e.time() > due && (back == null || e.seq() < back.seq()));
         found = found.overdue(at, until, "no server replaced n" + primary)
                 .because(promotion(old), "n" + primary + " is the primary from here on.")
                 .because(heard, "The silence of n" + primary + " counts from here.");
@@ -91,7 +92,7 @@ record Causes(Service run) {
         if (look != null) found = found.because(look, "look() runs. " + silence(primary, heard, look));
         List<Event> orders = run.orders.stream().filter(e -> e.time() >= at && e.time() <= until).toList();
         if (orders.isEmpty()) {
-            Event other = first(run.beats.reversed(), e -> e.from().index() != primary && e.time() > at && e.time() <= due);
+            Event other = Find.last(run.beats, e -> e.from().index() != primary && e.time() > at && e.time() <= due);
             return found.because(look, "No failover begins.").because(other, "This heartbeat is from a backup.");
         }
         Event last = orders.getLast();
@@ -104,17 +105,18 @@ record Causes(Service run) {
         long since = run.acknowledged();
         Lead lead = run.before(Long.MAX_VALUE);
         int epoch = lead == null ? 1 : lead.epoch();
-        Event unfinished = first(run.orders, e -> Service.epoch(e) > epoch);
+        Event unfinished = Find.first(run.orders, e -> Service.epoch(e) > epoch);
         if (unfinished != null) found = ofHaste(found, lead, unfinished).because(unfinished, "Its epoch never gets a primary.");
         return found.overdue(since, run.trace.end(), "no write was acknowledged").because(promotion(lead), "");
     }
 
-    /** Each server's latest reply. A repeat that changed nothing says less than the one that the controller has stored. */
+    /** Each server's latest reply, unless it is an exact repeat on which the controller neither changed a field nor gave an order. */
     private Violation withLatest(Violation found, List<Event> replies, int epoch) {
         var latest = new TreeMap<NodeId, Event>();
+        Set<Long> orderTimes = run.orders.stream().map(Event::time).collect(Collectors.toSet());
         for (Event reply : replies) {
-            boolean isIgnored = run.trace.changes().getOrDefault(reply.seq(), Map.of()).isEmpty();
-            latest.merge(reply.from(), reply, (old, _) -> isIgnored && Service.epoch(old) == Service.epoch(reply) ? old : reply);
+            boolean hasEffect = run.trace.changes().containsKey(reply.seq()) || orderTimes.contains(reply.time());
+            latest.merge(reply.from(), reply, (old, _) -> !hasEffect && old.payload().equals(reply.payload()) ? old : reply);
         }
         for (Event reply : latest.values()) {
             int of = Service.epoch(reply);
@@ -126,7 +128,7 @@ record Causes(Service run) {
     /** The primary's latest heartbeat, or its promotion if that came later. */
     private Event lastSign(Lead lead, long until) {
         int primary = lead == null ? 1 : lead.server();
-        Event promotion = promotion(lead), beat = first(run.beats.reversed(), e -> e.from().index() == primary && e.time() <= until);
+        Event promotion = promotion(lead), beat = Find.last(run.beats, e -> e.from().index() == primary && e.time() <= until);
         return promotion != null && (beat == null || beat.seq() < promotion.seq()) ? promotion : beat;
     }
 
@@ -137,10 +139,7 @@ record Causes(Service run) {
 
     private Event promotion(Lead lead) {
         if (lead == null) return null;
-        return first(run.orders, e -> e.type().equals("Promote") && e.to().index() == lead.server() && Service.epoch(e) == lead.epoch());
-    }
-
-    private static <T> T first(List<T> all, Predicate<T> test) {
-        return all.stream().filter(test).findFirst().orElse(null);
+        return Find.first(run.orders, e -> e.type().equals("Promote") && e.to().index() == lead.server()
+                && Service.epoch(e) == lead.epoch());
     }
 }

@@ -3,6 +3,7 @@ package distsys.exercise.failover;
 import static distsys.judge.grade.Violation.broken;
 
 import distsys.algo.failover.Controller;
+import distsys.exercise.Find;
 import distsys.exercise.failover.Plan.Outage;
 import distsys.exercise.failover.Service.Lead;
 import distsys.judge.grade.Property;
@@ -120,9 +121,7 @@ final class FailoverStages {
         // The epoch of a fence is the next stage's concern. But an early fence in the old epoch is harmless, and begins nothing.
         Predicate<Event> isDueFence = order -> order.type().equals("Fence") && order.time() > at
                 && run.silence(primary, since, order.time()) > Controller.PATIENCE.toNanos();
-        Event begun = run.orders.stream().filter(order -> order.time() >= since)
-                .filter(order -> Service.epoch(order) > epoch || isDueFence.test(order))
-                .findFirst().orElse(null);
+        Event begun = Find.first(run.orders, order -> order.time() >= since && (Service.epoch(order) > epoch || isDueFence.test(order)));
         if (begun == null) throw FailoverExercise.notReplaced(run, lead, outage);
         FailoverExercise.justified(run, lead, begun);
     }

@@ -75,8 +75,8 @@ final class Intervals {
             if (e.isMessage()) message(e, now);
             if (e.kind().atNode() && e.node() != null) read(e, now, nodes.computeIfAbsent(e.node(), _ -> new Known()));
             if (e.kind() == Kind.FAIL) marks.add(new Mark(now, e.node() + " fails", true));
-            if (e.kind() == Kind.CUT) marks.add(new Mark(now, Words.partition(e.payload()), false));
-            if (e.kind() == Kind.HEAL) marks.add(new Mark(now, "the partition heals", false));
+            if (e.kind() == Kind.CUT) cut(now, Words.partition(e.payload()));
+            if (e.kind() == Kind.HEAL) heal(now);
             for (LanePlan.Marked marked : List.copyOf(unmarked)) {
                 if (!marked.mark().event().test(e)) continue;
                 marks.add(new Mark(now, marked.mark().label(), marked.mark().violation()));
@@ -96,6 +96,18 @@ final class Intervals {
 
     String moment(long instant) {
         return trace.moment(!isByStep ? Math.min(instant, trace.end()) : trace.has(instant) ? trace.event(instant).time() : trace.end());
+    }
+
+    /** Simultaneous partitions share a line, so they share its label. */
+    private void cut(long now, String words) {
+        String prefix = "partition: ";
+        boolean isShared = !marks.isEmpty() && marks.getLast().at() == now && marks.getLast().words().startsWith(prefix);
+        marks.add(new Mark(now, isShared ? marks.removeLast().words() + "; " + words.substring(prefix.length()) : words, false));
+    }
+
+    private void heal(long now) {
+        var healed = new Mark(now, "the partition heals", false);
+        if (marks.isEmpty() || !marks.getLast().equals(healed)) marks.add(healed);
     }
 
     private void message(Event e, long now) {
