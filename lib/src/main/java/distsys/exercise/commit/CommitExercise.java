@@ -131,16 +131,12 @@ public final class CommitExercise implements Exercise {
         var rows = new ArrayList<>(failing.nodes().stream().map(NodeId::name).filter(name -> name.matches("n\\d+")).toList());
         // With the coordinator in the middle, the fewest arrows cross a lane.
         rows.add((rows.size() - 1) / 2, rows.removeFirst());
-        try {
-            return StateTimeline.of(failing, List.of()).rows(rows.toArray(String[]::new)).byStep().withDisk()
-                    .states("{finished?committed:aborted}").afterSending("Prepare", "collects votes")
-                    .afterSending("Vote", "voted {yes?yes:no}").messages(Event::type).message("Prepare", "prepare")
-                    .message("Vote", "{yes?yes:no}").message("Decision", "{commit?commit:abort}").message("Question", "decided?")
-                    .tone("good", "committed").tone("harm", "aborted").tone("wait", "voted yes")
-                    .violation(marks.getLast().event(), marks.getLast().label());
-        } catch (IllegalArgumentException e) {      // the answer's own message, such as Voted, makes one of ours look misspelled
-            return null;
-        }
+        return StateTimeline.of(failing, List.of()).rows(rows.toArray(String[]::new)).byStep().withDisk()
+                .states("{finished?committed:aborted}").afterSending("Prepare", "collects votes")
+                .afterSending("Vote", "voted {yes?yes:no}").messages(Event::type).message("Prepare", "prepare")
+                .message("Vote", "{yes?yes:no}").message("Decision", "{commit?commit:abort}").message("Question", "decided?")
+                .tone("good", "committed").tone("harm", "aborted").tone("wait", "voted yes")
+                .violation(marks.getLast().event(), marks.getLast().label());
     }
 
     @Order(1)

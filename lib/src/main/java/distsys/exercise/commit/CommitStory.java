@@ -1,5 +1,6 @@
 package distsys.exercise.commit;
 
+import distsys.exercise.Find;
 import distsys.exercise.commit.Transaction.Finish;
 import distsys.judge.grade.Violation;
 import distsys.model.NodeId;
@@ -44,7 +45,6 @@ final class CommitStory {
     }
 
     private static Event lastCrash(Transaction all, NodeId node, long before) {
-        return all.trace.keptOfKind(Kind.CRASH).reversed().stream().filter(e -> e.node().equals(node) && e.seq() < before)
-                .findFirst().orElse(null);
+        return Find.last(all.trace.keptOfKind(Kind.CRASH), e -> e.node().equals(node) && e.seq() < before);
     }
 }

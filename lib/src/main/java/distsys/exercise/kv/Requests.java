@@ -1,6 +1,7 @@
 package distsys.exercise.kv;
 
 import distsys.algo.replica.Calls.Get;
+import distsys.exercise.Find;
 import distsys.exercise.kv.Customer.Told;
 import distsys.trace.Canon;
 import distsys.trace.Event;
@@ -45,12 +46,12 @@ final class Requests {
     }
 
     Event first(Predicate<Event> test) {
-        return events.stream().filter(test).findFirst().orElse(null);
+        return Find.first(events, test);
     }
 
     Event lastBefore(Event end, Predicate<Event> test) {
         if (end == null) return null;
-        return events.reversed().stream().filter(e -> e.seq() <= end.seq()).filter(test).findFirst().orElse(null);
+        return Find.last(events, e -> e.seq() <= end.seq() && test.test(e));
     }
 
     /** Where this message was sent. */

@@ -6,6 +6,7 @@ import static distsys.exercise.kv.Requests.isCopy;
 import static distsys.exercise.kv.Requests.isReply;
 
 import distsys.algo.replica.Calls.Put;
+import distsys.exercise.Find;
 import distsys.exercise.kv.Requests.Request;
 import distsys.judge.grade.Violation;
 import distsys.trace.Event;
@@ -57,8 +58,7 @@ final class StoreStory {
 
     /** No order explains the reply that this customer got at the end. */
     Violation unexplained(Customer customer) {
-        Request read = Requests.of(run, customer).stream()
-                .filter(one -> Duration.ofNanos(end.time()).equals(one.told().answered())).findFirst().orElse(null);
+        Request read = Find.first(Requests.of(run, customer), one -> Duration.ofNanos(end.time()).equals(one.told().answered()));
         Event reply = read == null ? null : answer(read);
         if (reply == null) return violation;
         List<Request> writes = run.customers().stream().flatMap(one -> Requests.of(run, one).stream()).filter(Request::isWrite)
