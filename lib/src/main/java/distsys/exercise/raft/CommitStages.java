@@ -5,6 +5,7 @@ import static distsys.judge.grade.Violation.broken;
 
 import distsys.algo.raft.CommitRule;
 import distsys.algo.raft.CommitRuledRaft;
+import distsys.exercise.EarlierRule;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Trials;
@@ -58,21 +59,29 @@ final class CommitStages {
 
         @Override public int leader(Leader now) {
             int right = Commits.rightFor(now);
-            if (level != Level.INHERITED && now.terms().stream().anyMatch(term -> term != now.currentTerm())) return right;
+            boolean inherits = now.terms().stream().anyMatch(term -> term != now.currentTerm());
+            if (level != Level.INHERITED && inherits) return right;
             int next = rule.leader(now), holders = Commits.holders(now, next), servers = now.matchIndex().size() + 1;
             // Like the graded check, allow the exception of §5.4.2: an entry that every server has.
             if (next == right || next > right && holders == servers) return next;
             String excess = 2 * holders > servers ? "An entry of an earlier term was committed by counting."
                     : "An entry was committed without a majority.";
-            throw wrong(now.commitIndex(), right, next, excess, words(now, next));
+            boolean isMiscounted = next < now.commitIndex() || next > right && 2 * holders <= servers || !inherits;
+            String rule = next < now.commitIndex() ? "The commit index never decreases" : "Commit the highest index that a majority has";
+            throw wrong(now.commitIndex(), right, next, excess, words(now, next) + (isMiscounted ? note(Level.COUNT, rule) : ""));
         }
 
         @Override public int follower(Follower now) {
             int right = Commits.rightFor(now);
             if (level == Level.COUNT) return right;
             int next = rule.follower(now);
-            if (next != right) throw wrong(now.commitIndex(), right, next, "A follower commits too much.", words(now, next));
-            return next;
+            if (next == right) return next;
+            throw wrong(now.commitIndex(), right, next, "A follower commits too much.", words(now, next)
+                    + note(Level.FOLLOWER, "Commit every entry that the leader has committed and that is known to match"));
+        }
+
+        private String note(Level statedIn, String rule) {
+            return EarlierRule.note(level.ordinal() + 1, statedIn.ordinal() + 1, rule);
         }
 
         private static Violation wrong(int before, int right, int next, String excess, String details) {

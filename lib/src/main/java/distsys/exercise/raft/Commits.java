@@ -41,12 +41,12 @@ final class Commits {
     /** Runs a cluster with faults; the first answer in which {@code breach} finds something ends the run. */
     static void run(Trial<CommitRule> trial, Breach breach) {
         Duration faults = Duration.ofMillis(300L + 300L * trial.length());
-        Supplier<Node<?>> server = () -> new CommitRuledRaft(judged(trial, trial.make(), breach));
+        var servers = new Servers(() -> new CommitRuledRaft(judged(trial, trial.make(), breach)));
         // One supplier for all: so they are one cluster.
-        var nodes = new ArrayList<Supplier<? extends Node<?>>>(Collections.nCopies(trial.size(), server));
+        var nodes = new ArrayList<Supplier<? extends Node<?>>>(Collections.nCopies(trial.size(), servers));
         nodes.add(() -> new Elections.Writer(trial.size()));
         var settings = trial.settings().withFaults(Swarm.plan(trial.seed(), trial.size(), faults)).withUntil(faults.plusMillis(600));
-        RuleStory.around(() -> trial.run(trial.size(), settings, nodes));
+        RuleStory.around(servers, () -> trial.run(trial.size(), settings, nodes));
     }
 
     /** The learner's rule under the eyes of the check; where it errs in what is not judged now, the right index counts. */

@@ -136,12 +136,12 @@ final class Elections {
 
     private static void run(Trial<VoteRule> trial, Consumer<Vote> eye) {
         Duration faults = Duration.ofMillis(300L + 200L * trial.length());
-        Supplier<Node<?>> server = () -> new Voter(trial.make(), eye);
-        var nodes = new ArrayList<Supplier<? extends Node<?>>>(Collections.nCopies(trial.size(), server));
+        var servers = new Servers(() -> new Voter(trial.make(), eye));
+        var nodes = new ArrayList<Supplier<? extends Node<?>>>(Collections.nCopies(trial.size(), servers));
         nodes.add(() -> new Writer(trial.size()));
         var plan = Swarm.plan(trial.seed(), trial.size(), faults);
         var settings = trial.settings().withFaults(plan).withUntil(faults.plusMillis(400));
-        RuleStory.around(() -> trial.run(trial.size(), settings, nodes));
+        RuleStory.around(servers, () -> trial.run(trial.size(), settings, nodes));
     }
 
     private static void see(Trial<VoteRule> trial, Vote vote) {

@@ -55,9 +55,10 @@ record Scene(Trial<?> trial, Supplier<Node<?>> server, boolean hasWriter) {
     }
 
     private List<Node<?>> run(Duration until, List<Fault> faults) {
-        var nodes = new ArrayList<Supplier<? extends Node<?>>>(Collections.nCopies(SERVERS, server));
+        var servers = new Servers(server);
+        var nodes = new ArrayList<Supplier<? extends Node<?>>>(Collections.nCopies(SERVERS, servers));
         if (hasWriter) nodes.add(() -> new Elections.Writer(SERVERS));
         var settings = trial.settings().withFaults(faults).withUntil(until);
-        return RuleStory.around(() -> trial.<Node<?>>run(SERVERS, settings, nodes)).nodes();
+        return RuleStory.around(servers, () -> trial.<Node<?>>run(SERVERS, settings, nodes)).nodes();
     }
 }

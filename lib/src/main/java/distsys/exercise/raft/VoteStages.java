@@ -4,6 +4,7 @@ import static distsys.judge.grade.Violation.broken;
 
 import distsys.algo.raft.VoteRule;
 import distsys.algo.raft.VoteRule.Ballot;
+import distsys.exercise.EarlierRule;
 import distsys.exercise.raft.Elections.Vote;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
@@ -16,6 +17,9 @@ import org.junit.jupiter.api.DisplayName;
 /** The stages' own checks for {@link VoteExercise}: a short run, and then single requests. Each judges only what its stage covers. */
 final class VoteStages {
 
+    /** The stages' numbers. */
+    private static final int TERMS = 1, ONE_VOTE = 2, LOGS = 3;
+
     @Property(kind = Kind.GOAL, points = 0, hints = {
             "Compare three terms: that of `mine`, that of `asked`, and that of the ballot that `vote` returned.",
             "A server's term never decreases, and a vote belongs to the term in which it was given.",
@@ -23,7 +27,7 @@ final class VoteStages {
                     + "term, start from `mine`."})
     @DisplayName("A server adopts a later term, and ignores an earlier one")
     void terms(Trials<VoteRule> trials) {
-        check(trials, false, Scene::withoutFaults, VoteStages::wrongTerm);
+        check(trials, false, Scene::withoutFaults, v -> wrongTerm(v, TERMS));
     }
 
     @Property(kind = Kind.GOAL, points = 0, hints = {
@@ -36,7 +40,7 @@ final class VoteStages {
         check(trials, false, scene -> {
             scene.voteSplits();
             scene.leaderCrashes();
-        }, v -> dependsOnLogs(v) ? wrongTerm(v) : wrongVote(v));
+        }, v -> dependsOnLogs(v) ? wrongTerm(v, ONE_VOTE) : wrongVote(v, ONE_VOTE));
     }
 
     @Property(kind = Kind.GOAL, points = 0, hints = {
@@ -46,7 +50,7 @@ final class VoteStages {
                     + "The first request of a new term needs this test too."})
     @DisplayName("A server that has missed committed writes cannot win")
     void logs(Trials<VoteRule> trials) {
-        check(trials, true, Scene::serverFallsBehind, VoteStages::wrongVote);
+        check(trials, true, Scene::serverFallsBehind, v -> wrongVote(v, LOGS));
     }
 
     private static void check(Trials<VoteRule> trials, boolean hasWriter, Consumer<Scene> play, Function<Vote, Violation> breach) {
@@ -62,28 +66,32 @@ final class VoteStages {
         return !hasVoted && (v.asked().last().term() < v.last().term() || v.asked().last().index() < v.last().index());
     }
 
-    private static Violation wrongTerm(Vote v) {
+    private static Violation wrongTerm(Vote v, int stage) {
         int later = Math.max(v.mine().term(), v.asked().term());
         if (v.next().term() != later) {
-            return broken("The server is in the wrong term.", v.words()).expected("term " + later, "term " + v.next().term());
+            String note = EarlierRule.note(stage, TERMS, "A server adopts a later term, and ignores an earlier one");
+            return broken("The server is in the wrong term.", v.words() + note).expected("term " + later, "term " + v.next().term());
         }
         if (v.asked().term() < later && !v.next().equals(v.mine())) {
-            return broken("An outdated request changed the vote.", v.words()).expected(Vote.who(v.mine()), Vote.who(v.next()));
+            String note = EarlierRule.note(stage, TERMS, "An earlier term changes nothing");
+            return broken("An outdated request changed the vote.", v.words() + note).expected(Vote.who(v.mine()), Vote.who(v.next()));
         }
         boolean carriesOver = v.mine().term() < later && v.next().votedFor() != null && !v.isGranted();
         if (!carriesOver) return null;
-        return broken("An old vote was carried into a new term.", v.words())
+        String note = EarlierRule.note(stage, TERMS, "The old vote does not carry over");
+        return broken("An old vote was carried into a new term.", v.words() + note)
                 .expected("no vote, or one for " + v.asked().candidate(), "a vote for " + v.next().votedFor());
     }
 
-    private static Violation wrongVote(Vote v) {
-        Violation term = wrongTerm(v);
+    private static Violation wrongVote(Vote v, int stage) {
+        Violation term = wrongTerm(v, stage);
         Ballot right = VoteExercise.right(v.mine(), v.last(), v.asked());
         if (term != null || v.next().equals(right)) return term;
         String headline;
         if (right.votedFor() == null) headline = "A candidate with a less up-to-date log got the vote.";
         else if (right.equals(v.mine())) headline = "A vote was changed within its term.";
         else headline = "A candidate was refused without a reason.";
-        return broken(headline, v.words()).expected(Vote.who(right), Vote.who(v.next()));
+        String note = dependsOnLogs(v) ? "" : EarlierRule.note(stage, ONE_VOTE, "The first candidate gets the vote, which is final");
+        return broken(headline, v.words() + note).expected(Vote.who(right), Vote.who(v.next()));
     }
 }

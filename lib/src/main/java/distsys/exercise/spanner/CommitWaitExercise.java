@@ -15,10 +15,14 @@ import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
+import distsys.see.Shown;
+import distsys.see.view.Description;
 import distsys.trace.Event;
 import distsys.trace.Times;
+import distsys.trace.Trace;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -83,6 +87,10 @@ public final class CommitWaitExercise implements Exercise {
     private static final String ANSWERED = "did your leader answer a client";
     private static final String WRITERS_WAIT = "Your leader answered a read at a future time, so later commits had to wait for that time. "
             + "This costs no points, but it is better to hold such a read until latest() has reached its time.";
+
+    @Override public Shown picture(Trace failing, List<Description.Mark> marks) {
+        return WaitsPicture.of(failing, marks);
+    }
 
     @Order(1)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {

@@ -105,6 +105,8 @@ final class CommitWaitStages {
                 if (sale.answered == null) continue;
                 trial.tested();
                 CommitWaitExercise.promised(market, sale);
+                // This names the first stage's rule, which a wrong order would only follow from.
+                if (sale.groups.size() > 1 && sale.ready != null) Timing.check(market, sale);
             }
             CommitWaitExercise.orderedByEnd(trial, market);
             CommitWaitExercise.orderedBySight(trial, market);

@@ -48,7 +48,7 @@ final class Market {
     private static final int BEGINNING = 60;
 
     /** A line in a leader's log. */
-    private static final Pattern RELEASES = Pattern.compile("releases (\\w+) with -?\\d{1,18}");
+    static final Pattern RELEASES = Pattern.compile("releases (\\w+) with -?\\d{1,18}");
 
     /** A transaction. What has not happened is null; the stamps are in microseconds. */
     static final class Sale {

@@ -1,5 +1,6 @@
 package distsys.exercise.spanner;
 
+import distsys.exercise.Find;
 import distsys.exercise.spanner.Market.Report;
 import distsys.exercise.spanner.Market.Sale;
 import distsys.judge.grade.Violation;
@@ -87,8 +88,7 @@ final class MarketStory {
     /** A request that was never answered, and its leader's last chance to do so. */
     MarketStory unanswered(Event request, String missing) {
         Event arrival = arrival(request);
-        Event last = trace.events().reversed().stream()
-                .filter(e -> e.kind().runsHandler() && request.to().equals(e.node())).findFirst().orElse(null);
+        Event last = Find.last(trace, e -> e.kind().runsHandler() && request.to().equals(e.node()));
         // A run in which nothing is left to do stops before its time is up.
         long until = Math.max(trace.end(), Day.END.toNanos());
         violation = violation.overdue(last == null ? request.time() : last.time(), until, missing);
@@ -102,7 +102,7 @@ final class MarketStory {
     }
 
     private Event arrival(Event send) {
-        return trace.events().stream().filter(e -> e.kind() == Kind.DELIVER && e.cause() == send.seq()).findFirst().orElse(null);
+        return Find.first(trace, e -> e.kind() == Kind.DELIVER && e.cause() == send.seq());
     }
 
     private MarketStory step(Event event, String remark) {

@@ -2,6 +2,7 @@ package distsys.exercise.spanner;
 
 import static distsys.judge.grade.Violation.broken;
 
+import distsys.exercise.EarlierRule;
 import distsys.exercise.spanner.Market.Sale;
 import distsys.judge.grade.Violation;
 import distsys.trace.Event;
@@ -26,7 +27,8 @@ final class Timing {
         long now = micros(sale.ready);
         if (sale.stamp >= now) return;
         Violation wrong = broken("A timestamp breaks the start rule.",
-                "The timestamp of " + sale.name + " was already in the past when commit(…) was called.")
+                "The timestamp of " + sale.name + " was already in the past when commit(…) was called."
+                + note(sale, "Choose a timestamp that cannot be in the past"))
                 .expected("at least " + now, sale.stamp).upTo(market.trace, sale.answered);
         throw new MarketStory(market, wrong).largestPromise(sale).stamp(sale).reply(sale).told();
     }
@@ -34,7 +36,8 @@ final class Timing {
     private static void commitWait(Market market, Sale sale, Event end, String done) {
         if (end == null || micros(end) >= sale.stamp) return;
         Violation wrong = broken("The commit wait is too short.",
-                end.node() + " " + done + " " + sale.name + " while its timestamp was still in the future.")
+                end.node() + " " + done + " " + sale.name + " while its timestamp was still in the future."
+                + note(sale, "Release and reply once the timestamp has certainly passed"))
                 .expected("a wait until " + sale.stamp + " µs", "one until " + micros(end) + " µs")
                 .upTo(market.trace, end).because(sale.asked, "")
                 .because(end, sale.name + " is " + done + " " + (sale.stamp - micros(end)) + " µs before its timestamp.");
@@ -49,6 +52,11 @@ final class Timing {
                 .expected("a release at " + Times.text(told.time()), "one at " + Times.text(release.time()))
                 .upTo(market.trace, release).overdue(told.time(), release.time(), release.node() + " did not release " + sale.name);
         throw new MarketStory(market, wrong).stamp(sale).reply(sale).outcome(sale, group).release(sale, group).told();
+    }
+
+    /** Only the second stage has transactions of several groups. */
+    private static String note(Sale sale, String ruleOfFirstStage) {
+        return EarlierRule.note(sale.groups.size() > 1 ? 2 : 1, 1, ruleOfFirstStage);
     }
 
     private static long micros(Event event) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.algo.locking.Shard;
 import distsys.algo.locking.Txn;
+import distsys.exercise.Answers;
 import distsys.judge.progress.Progress;
 import distsys.judge.submissions.Reference;
 import distsys.model.NodeId;
@@ -14,6 +15,7 @@ import distsys.see.view.View;
 import distsys.trace.Event;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +64,18 @@ class StageVerdictsTest {
         assertTrue(markedStep(attempt.shown().finding()).startsWith(step), markedStep(attempt.shown().finding()));
         List<String> hints = attempt.shown().hints();
         assertTrue(hints.size() >= 3 && hints.getLast().contains(hint), hints::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"44-vote, KeepsVote", "45-commit, NoMin", "58-commit-wait, Earliest"})
+    void anEarlierRuleIsNamedAlthoughItsStageHasOtherChecks(String id, String mutant) {
+        Exercise exercise = Exercises.named(id);
+        Answer answer = Answer.of(exercise, Answers.beside(exercise).get(mutant), Progress.nowhere());
+        var judgements = new ArrayList<Judgement>();
+        Report report = Grader.judge(exercise, exercise.visible(), answer::subject, judgements::addAll);
+        List<Row> rows = Row.of(exercise, report.scope(), report.findings(), judgements);
+        String detail = new Attempt(answer, answer.lastStage(), 0, rows, Row.mostUrgent(rows), report, List.of(), "", false).detail();
+        assertTrue(detail.contains("a rule from an earlier stage"), detail);
     }
 
     @Test void aRuleOfAnEarlierStageIsNamedIfOnlyTheWholeCheckFindsItBroken() {

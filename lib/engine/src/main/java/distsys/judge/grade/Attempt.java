@@ -114,9 +114,19 @@ record Attempt(Answer answer, int stage, int stagesPassed, List<Row> rows, Row s
         List<Stage> checking = answer.stages.stream().filter(one -> List.of(one.checks()).contains(shown.finding().key())).toList();
         boolean isViolation = shown.state() == Row.State.FAILED
                 && !List.of(Finding.CODE_FAILED, Finding.NO_ANSWER).contains(shown.finding().headline());
-        if (!isViolation || !showsStages() || checking.isEmpty() || checking.contains(answer.stages.get(stage))) return "";
-        return "\nThis is a harder test of a rule from stage " + (answer.stages.indexOf(checking.getLast()) + 1) + ": “"
-                + shown.finding().sentence() + "”.";
+        if (!isViolation || !showsStages()) return "";
+        List<Stage> stating = checking.isEmpty() ? stagesSharingARule() : checking;
+        if (stating.isEmpty() || stating.contains(answer.stages.get(stage))) return "";
+        String origin = checking.isEmpty() ? "an earlier stage" : "stage " + (answer.stages.indexOf(checking.getLast()) + 1);
+        return "\nThis is a harder test of a rule from " + origin + ": “" + shown.finding().sentence() + "”.";
+    }
+
+    /** A stage with checks of its own does not name the shown property, but their rules name the same wrong answers. */
+    private List<Stage> stagesSharingARule() {
+        if (report == null || !report.problem().isEmpty() || isUnrepeatable() || stage != answer.lastStage()) return List.of();
+        Rule[] rules = Grader.method(answer.exercise, shown.finding().key()).getAnnotation(Property.class).rules();
+        List<String> mutants = Stream.of(rules).map(Rule::mutant).toList();
+        return answer.stages.stream().filter(one -> Stream.of(one.rules()).map(Rule::mutant).anyMatch(mutants::contains)).toList();
     }
 
     /** @throws IllegalArgumentException if there is no row with this {@linkplain Row#id id} */
