@@ -6,6 +6,7 @@ import distsys.algo.mapreduce.Sequential;
 import distsys.algo.mapreduce.Split;
 import distsys.algo.mapreduce.UserProgram;
 import distsys.algo.mapreduce.Worker;
+import distsys.judge.grade.CheckNodeFailed;
 import distsys.judge.grade.Trial;
 import distsys.model.Draws;
 import distsys.model.Node;
@@ -73,10 +74,8 @@ final class Shift {
         if (maps + parts > LARGE) settings = settings.withEvents(Settings.KEEP).withKeep(Settings.KEEP, false);
         try {
             outcome = trial.run(settings, nodes);
-        } catch (IllegalStateException ourNodeFailed) {
-            // That leaves no trace, so only a second run can show whether the master caused it.
-            nodes.set(1, () -> new NullFile.TolerantUser(maps, parts));
-            NullFile.reject(trial.run(settings, nodes).trace());
+        } catch (CheckNodeFailed ourNodeFailed) {
+            ImpossibleTasks.reject(ourNodeFailed.trace(), parts);
             throw ourNodeFailed;
         }
         user = (UserProgram) outcome.nodes().get(1);

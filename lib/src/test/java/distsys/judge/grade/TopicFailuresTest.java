@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.algo.detect.Clocks;
 import distsys.algo.detect.Detector;
+import distsys.algo.mapreduce.Protocol;
 import distsys.exercise.Answers;
 import distsys.judge.progress.Progress;
+import distsys.model.Node;
+import distsys.model.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -37,6 +40,17 @@ class TopicFailuresTest {
 
     @Test void aReduceTaskWithoutAFileIsTheMastersMistake() {
         assertEquals("A reduce task has no file.", checked("22-master", "NoFile").headline());
+    }
+
+    public static class WithoutParts extends Node<Object> {
+        @Override protected void receive(NodeId from, Object message) {
+            if (message instanceof Protocol.Started) send(from, new Protocol.MapTask(0, 0));
+        }
+    }
+
+    @Test void aMapTaskWithoutPartsIsTheMastersMistake() {
+        Attempt attempt = Answer.of(Exercises.named("22-master"), WithoutParts.class, Progress.nowhere()).check(0);
+        assertEquals("A map task has the wrong number of parts.", attempt.headline());
     }
 
     @Test void aRunThatIsTooLongToKeepHasAStory() {

@@ -229,7 +229,7 @@ public final class Trial<T> {
         }
         Event heard = failure.cause() == null ? null : fromLearners(failure, outcome);
         if (heard != null) throw notUnderstood(heard, outcome.trace());
-        throw new IllegalStateException("a node of the check failed: " + failure.sentence(), failure.cause());
+        throw new CheckNodeFailed(failure.sentence(), failure.cause(), outcome.trace());
     }
 
     /** The message at which one of our nodes failed, if the learner's node sent it; else null. */
