@@ -117,7 +117,7 @@ public final class CommitWaitExercise implements Exercise {
             if (sale.answered != null) continue;
             Violation wrong = broken("A client waits forever.",
                     sale.asked.from() + " asked " + sale.asked.to() + " to commit " + sale.name
-                    + " at " + at(sale.asked) + ", and heard nothing.")
+                    + " at " + at(sale.asked) + ", and heard nothing." + market.earlierRule(1, "Every transaction gets a reply"))
                     .expected("a reply", "none")
                     .in(market.trace, sale.asked);
             throw new MarketStory(market, wrong).stamp(sale).unanswered(sale.asked, sale.name + " still got no reply").told();
@@ -241,7 +241,7 @@ public final class CommitWaitExercise implements Exercise {
             Violation wrong = broken("A promise was broken.",
                     market.trace.nodes().get(promise.getKey()) + " had promised that the timestamp of "
                     + sale.name + " would be at least " + time(promise.getValue()) + ", but " + sale.asked.to() + " chose "
-                    + time(sale.stamp) + ".")
+                    + time(sale.stamp) + "." + market.earlierRule(2, "The timestamp respects every promise"))
                     .expected("at least " + time(promise.getValue()), time(sale.stamp))
                     .upTo(market.trace, sale.answered);
             throw new MarketStory(market, wrong).promise(sale, promise.getKey()).stamp(sale).reply(sale).told();
@@ -292,7 +292,8 @@ public final class CommitWaitExercise implements Exercise {
             long fastestClock = ready + market.apart.toNanos();
             long stamp = Math.min(1_000 * sale.stamp, Math.max(fastestClock, 1_000 * market.readBefore(sale.ready)));
             if (stamp > fastestClock + SLACK.toNanos()) trials.note(WRITERS_WAIT);
-            late(market, sale.answered, Math.max(ready, stamp + market.apart.toNanos()), sale.name + " was answered",
+            String rule = market.earlierRule(sale.groups.size() > 1 ? 2 : 1, "The commit wait is no longer than necessary");
+            late(market, sale.answered, Math.max(ready, stamp + market.apart.toNanos()), sale.name + " was answered", rule,
                     story -> story.largestPromise(sale).stamp(sale).reply(sale));
         }
         for (Report report : market.reports) {
@@ -306,7 +307,7 @@ public final class CommitWaitExercise implements Exercise {
                 if (decided == null || decided.seq() > report.answered().seq()) continue;
                 if (market.least(sale, report.group()) <= report.at()) from = Math.max(from, decided.time());
             }
-            late(market, report.answered(), from, "A read of the state as of " + time(report.at()) + " was answered",
+            late(market, report.answered(), from, "A read of the state as of " + time(report.at()) + " was answered", "",
                     story -> story.read(report).releasedWith(report));
         }
     }
@@ -318,14 +319,15 @@ public final class CommitWaitExercise implements Exercise {
             if (told == null || released == null || released.seq() > report.answered().seq()) continue;
             late(market, released, Math.max(told.time(), report.asked().time()), "While a client waited to read the newest state, "
                     + released.node() + " held the locks of " + sale.name + ". It released them",
+                    market.earlierRule(2, "A participant applies the outcome without waiting"),
                     story -> story.outcome(sale, report.group()).release(sale, report.group()).read(report));
         }
     }
 
-    private static void late(Market market, Event answer, long from, String what, UnaryOperator<MarketStory> steps) {
+    private static void late(Market market, Event answer, long from, String what, String earlierRule, UnaryOperator<MarketStory> steps) {
         if (answer.time() <= from + SLACK.toNanos()) return;
         Violation wrong = broken("A client waited for nothing.",
-                what + " at " + at(answer) + ". That was possible from " + Times.text(from) + " on.")
+                what + " at " + at(answer) + ". That was possible from " + Times.text(from) + " on." + earlierRule)
                 .expected("by " + Times.text(from + SLACK.toNanos()), at(answer))
                 .upTo(market.trace, answer).overdue(from, answer.time(), "the wait was no longer necessary");
         throw steps.apply(new MarketStory(market, wrong)).told();

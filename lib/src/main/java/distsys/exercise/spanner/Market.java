@@ -8,6 +8,7 @@ import distsys.algo.spanner.GroupLeader.Committed;
 import distsys.algo.spanner.GroupLeader.Found;
 import distsys.algo.spanner.GroupLeader.ReadAt;
 import distsys.algo.spanner.GroupLeader.ReadNewest;
+import distsys.exercise.EarlierRule;
 import distsys.exercise.Interview.Question;
 import distsys.exercise.spanner.Day.Traffic;
 import distsys.judge.grade.Trial;
@@ -167,8 +168,10 @@ final class Market {
     final int groups;
     /** No two clocks differ by more, and every leader knows it: 2ε. */
     final Duration apart;
+    private final Traffic traffic;
 
     private Market(Trial<GroupLeader> trial, Traffic traffic) {
+        this.traffic = traffic;
         var day = new Day(trial, traffic);
         groups = day.groups;
         apart = day.apart;
@@ -208,6 +211,11 @@ final class Market {
 
     static Market of(Trial<GroupLeader> trial, Traffic traffic) {
         return trial.once(traffic, () -> new Market(trial, traffic));
+    }
+
+    /** Empty before the third stage, which is the only one with all kinds of traffic. */
+    String earlierRule(int statedIn, String rule) {
+        return traffic == Traffic.ALL ? EarlierRule.note(3, statedIn, rule) : "";
     }
 
     /**

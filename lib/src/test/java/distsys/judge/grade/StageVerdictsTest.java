@@ -78,6 +78,15 @@ class StageVerdictsTest {
         assertTrue(detail.contains("a rule from an earlier stage"), detail);
     }
 
+    @ParameterizedTest
+    @CsvSource({"Sleeps, 1", "BelowPromise, 2", "FarPromise, 2"})
+    void aCheckOfTheLastStageNamesAnEarlierRule(String mutant, int stage) {
+        Exercise exercise = Exercises.named("58-commit-wait");
+        Answer answer = Answer.of(exercise, Answers.beside(exercise).get(mutant), Progress.nowhere());
+        Report report = Grader.judge(exercise, exercise.visible(), answer::subject, _ -> { });
+        assertTrue(report.findings().stream().anyMatch(finding -> finding.detail().contains("a rule from stage " + stage)));
+    }
+
     @Test void aRuleOfAnEarlierStageIsNamedIfOnlyTheWholeCheckFindsItBroken() {
         Exercise exercise = Exercises.named("46-raft-log");
         Answer answer = Answer.of(exercise, null, Progress.nowhere());
