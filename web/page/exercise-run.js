@@ -6,9 +6,11 @@ export class RunPanel {
   title = element('h2', {});
   toggle = element('button', { className: 'ex-quiet', hidden: true, onclick: () => this.expand(!this.isExpanded) }, 'Open the debugger');
   stepper = element('button', { className: 'ex-quiet', hidden: true, onclick: () => this.tell(!this.isTelling) });
+  pictureButton = element('button', { className: 'ex-quiet', hidden: true, onclick: () => this.still.scrollIntoView({ block: 'nearest' }) },
+    'Picture');
   place = element('div', { className: 'ex-view' });
   element = element('div', { className: 'ex-run', hidden: true },
-    element('div', { className: 'ex-bar' }, this.title, this.stepper, this.toggle), this.place);
+    element('div', { className: 'ex-bar' }, this.title, this.pictureButton, this.stepper, this.toggle), this.place);
   /** What the debugger has last reported. */
   moment = null;
 
@@ -23,6 +25,9 @@ export class RunPanel {
     });
   }
 
+  /** The picture below the story, if there is one. */
+  get still() { return this.place.querySelector('.ds-view > .ds-still'); }
+
   get isExpanded() { return this.element.classList.contains('ex-expanded'); }
 
   get isTelling() { return this.element.classList.contains('ex-telling'); }
@@ -34,8 +39,13 @@ export class RunPanel {
     const { player, changer } = this.place.querySelector('.ds-view') ?? {};
     player?.play(false);
     if (isWanted && player?.film !== player?.original) changer.retreat(1);
-    // A story that is too long for its panel shows its end, which is where it went wrong.
-    const story = isWanted && (this.place.querySelector('.ds-call-table') ?? this.place.querySelector('.ds-lead-up'));
+    this.pictureButton.hidden = !isWanted || !this.still;
+    this.showEnding();
+  }
+
+  /** A story that is too long for its panel shows its end, which is where it went wrong. */
+  showEnding() {
+    const story = this.isTelling && (this.place.querySelector('.ds-call-table') ?? this.place.querySelector('.ds-lead-up'));
     this.place.scrollTop = 0;
     if (story) this.place.scrollTop = story.getBoundingClientRect().bottom - this.place.getBoundingClientRect().bottom;
   }
@@ -49,7 +59,7 @@ export class RunPanel {
   clear() {
     if (this.isExpanded) this.expand(false);
     this.wanted = this.moment = null;
-    this.element.hidden = this.toggle.hidden = this.stepper.hidden = true;
+    this.element.hidden = this.toggle.hidden = this.stepper.hidden = this.pictureButton.hidden = true;
     this.element.ariaBusy = null;
     this.place.replaceChildren();
     this.onMoment();
@@ -86,7 +96,7 @@ export class RunPanel {
     if (this.place.querySelector('.ds-room')) return;  // an outage has no decisive step, so lit lines would blame an arbitrary method
     const view = this.place.querySelector('.ds-view'), calls = this.place.querySelector('distsys-live[name^=calls]');
     if (view && !view.player) await new Promise(ready => view.addEventListener('ds-ready', ready, { once: true }));
-    if (view?.isConnected && this.isTelling) this.tell(true);  // its steps have become buttons, which are taller
+    if ((view ?? calls)?.isConnected && this.isTelling) this.tell(true);  // its steps have become buttons, which are taller
     if (view?.fetchCode) {
       const last = [...view.querySelectorAll('[data-yours]')].at(-1);
       await (last ? view.player.explain(Number(last.dataset.step)) : view.player.showCode());

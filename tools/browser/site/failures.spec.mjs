@@ -34,3 +34,12 @@ test('a plain class gets what was expected, and a table of calls that lead to th
     await expect(page.locator('.ds-listing')).toBeInViewport();
   });
 });
+
+test('a story that is too long shows its end, and a button leads to its picture', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await grader.check(page, { exercise: '14-detector', name: 'MeanGap', stage: 1 });
+  await expectSeen(page.locator('.ds-call-table tr').last());
+  await grader.check(page, { exercise: '59-failover', name: 'AsksOnce', stage: 2 });
+  await press(page, 'Picture');
+  await expect(page.locator('.ex-run .ds-still')).toBeInViewport({ ratio: 0.9 });
+});

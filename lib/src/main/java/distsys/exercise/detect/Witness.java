@@ -71,7 +71,7 @@ final class Witness implements Detector {
         }
         long silence = gap(asked);
         long asLong = ends.stream().filter(beat -> gap(beat) >= silence).count();
-        String known = ends.size() < Vigil.FEW ? "The detector has seen only " + Plural.of(ends.size(), "gap") + "."
+        String known = ends.size() < Vigil.FEW ? "The heartbeats so far make only " + Plural.of(ends.size(), "gap") + "."
                 : Plural.number(asLong) + " of the " + Plural.of(ends.size(), "gap") + " so far lasted at least as long.";
         return found.becauseOfCall(creation, CLOCKS)
                 .becauseOfCall(beats.getFirst().call(), "This is the first heartbeat, so it ends no gap.")
