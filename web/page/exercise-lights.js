@@ -6,6 +6,8 @@ import { element } from './outputs.js';
 const MOST_NOTES = 3, MOST_WRITES = 2;
 /** In characters. A longer value would push the code apart, so it shows only its start until it is clicked. */
 const LONG = 90, START = 50;
+/** It has always been called, if only before the recorded steps. */
+const CONSTRUCTOR = /^\s*(?:public\s+)?[A-Z]\w*\s*\(/;
 
 function chip({ kind, text }) {
   const className = `ex-chip ex-is-${kind}`;
@@ -66,6 +68,7 @@ export function marksOf(moment) {
   }));
   const unused = files.flatMap(file => file.methods)
     .filter(({ header, lines }) => moment.isComplete && header?.canRun && lines.every(line => !line.passes.length))
+    .filter(({ header }) => !CONSTRUCTOR.test(header.text))
     .map(({ header }) => ({ source: header, kind: 'unused', notes: [{ kind: 'remark', text: 'not called in these steps' }] }));
   return [...ran, ...earlierWrites(moment, files), ...unused];
 }

@@ -73,7 +73,7 @@ final class FailoverStages {
                 int begun = Service.epoch(fences.getFirst()), epoch = Service.epoch(fence);
                 if (epoch == begun) continue;
                 Violation found = broken("A second failover begins during the first.", "Your controller fenced in epoch " + epoch
-                        + " before epoch " + begun + " had a primary. Nothing was lost, but replies can take longer than one look().")
+                        + " before epoch " + begun + " had a primary. No fence or reply was lost; a reply can take several looks.")
                         .expected("epoch " + begun + " until the promotion", "epoch " + epoch).upTo(run.trace, fence);
                 throw new Causes(run).ofRestart(found, fences.getFirst(), fence);
             }

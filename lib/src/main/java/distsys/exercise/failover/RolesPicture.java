@@ -2,6 +2,7 @@ package distsys.exercise.failover;
 
 import static java.util.stream.Collectors.groupingBy;
 
+import distsys.exercise.Find;
 import distsys.see.Shown;
 import distsys.see.StateTimeline;
 import distsys.see.view.Description.Mark;
@@ -34,7 +35,13 @@ final class RolesPicture {
                 .states("{primary?primary:backup} {followed?in} epoch {epoch}").tone("good", "primary")
                 .messages(e -> labels.getOrDefault(e.seq(), ""))
                 .between(Duration.ofNanos(Math.max(0, begun - BEFORE)), Duration.ofNanos(end + AFTER))
-                .violation(marks.getLast().event(), marks.getLast().label());
+                .violation(marks.getLast().event(), label(trace, marks.getLast()));
+    }
+
+    /** A fence that is still on its way has no arrow. */
+    private static String label(Trace trace, Mark failure) {
+        Event fence = Find.first(trace, failure.event().and(e -> e.kind() == Kind.SEND && e.type().equals("Fence")));
+        return (fence == null ? "" : "n0 sends fence " + Service.epoch(fence) + ". ") + failure.label();
     }
 
     private static boolean isOrder(Event e) {
