@@ -8,8 +8,8 @@ import { root } from './settings.mjs';
 async function load(...modules) {
   const folder = mkdtempSync(join(tmpdir(), 'planner-'));
   try {
-    cpSync(join(root, 'web/page'), folder, { recursive: true });
-    // tools/course/site/site_editor.py has downloaded these.
+    cpSync(join(root, 'web/shared'), folder, { recursive: true });
+    // tools/course/install/editor.py has downloaded these.
     const filter = (file) => /^(editor$|lezer-)/.test(basename(file));
     cpSync(join(root, '.course/tab/editor'), join(folder, 'editor'), { recursive: true, filter });
     writeFileSync(join(folder, 'package.json'), '{"type": "module"}');

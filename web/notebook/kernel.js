@@ -58,7 +58,7 @@ const kernelClass = (BaseKernel, contents) => class extends BaseKernel {
     return reply;
   }
 
-  /** The only comm is that of tools/labextension. Only some questions use progress.json; the rest are quicker without the files. */
+  /** The only comm is that of web/lab. Only some questions use progress.json; the rest are quicker without the files. */
   async commMsg({ content: { comm_id: id, data: { number, question } } }) {
     if (!question) return;
     const written = new Map(), needsFiles = /^(poll|room|report|exercise|progress)\b/.test(JSON.parse(question).name);

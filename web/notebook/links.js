@@ -14,7 +14,7 @@ async function runUpTo(panel, id, actions) {
   const notebook = panel.content, index = notebook.widgets.findIndex(cell => cell.model.id === id);
   if (index < 0) return;
   const target = notebook.widgets[index], show = () => notebook.scrollToCell(target, 'start');
-  notebook.activeCellIndex = index;  // tools/labextension opens the folds above it
+  notebook.activeCellIndex = index;  // web/lab opens the folds above it
   show();
   const cells = notebook.widgets.slice(0, index + 1).filter(cell => cell.model.type === 'code');
   // A cell that fails would cancel all that were sent with it, and some are meant to fail, or need an installation.

@@ -1,7 +1,8 @@
 // A cell on a lesson's page: its editor, its buttons and its outputs.
-import { connect } from './extensions/distsys-course/static/live.js';
+import { element } from './element.js';
+import { connect } from './live.js';
 import { copyLink } from './links-to-runs.js';
-import { element, show } from './outputs.js';
+import { show } from './outputs.js';
 
 const button = (label, onclick, className = 'quiet') => element('button', { onclick, className }, label);
 

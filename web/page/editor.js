@@ -1,4 +1,4 @@
-// A cell's editor: CodeMirror 6, https://codemirror.net/docs/ref/. tools/course/site/site_editor.py puts its packages into the site.
+// A cell's editor: CodeMirror 6, https://codemirror.net/docs/ref/. tools/course/install/editor.py puts its packages into the site.
 import {
   acceptCompletion, autocompletion, closeBrackets, closeBracketsKeymap, completionStatus,
 } from './editor/codemirror-autocomplete.js';

@@ -1,7 +1,7 @@
 // Highlights, in the learner's editor, the lines of the step that the debugger is at. docs/debugger.md describes the event `ds-lines`.
 import { StateEffect, StateField } from './editor/codemirror-state.js';
 import { Decoration, EditorView, WidgetType } from './editor/codemirror-view.js';
-import { element } from './outputs.js';
+import { element } from './element.js';
 
 const MOST_NOTES = 3, MOST_WRITES = 2;
 /** In characters. A longer value would push the code apart, so it shows only its start until it is clicked. */

@@ -1,6 +1,7 @@
 // The run behind a verdict. It is the whole debugger, of which exercise-run.css shows a failure's story, the cluster, or all.
-import { connect } from './extensions/distsys-course/static/live.js';
-import { element, show } from './outputs.js';
+import { element } from './element.js';
+import { connect } from './live.js';
+import { show } from './outputs.js';
 
 export class RunPanel {
   title = element('h2', {});

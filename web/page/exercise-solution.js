@@ -5,7 +5,7 @@ import { syntaxHighlighting } from './editor/codemirror-language.js';
 import { unifiedMergeView } from './editor/codemirror-merge.js';
 import { EditorState } from './editor/codemirror-state.js';
 import { EditorView } from './editor/codemirror-view.js';
-import { element } from './outputs.js';
+import { element } from './element.js';
 
 /** By default, the diff gives up after 500 changed characters, and then marks equal lines too. The timeout is in milliseconds. */
 const EFFORT = { scanLimit: 10_000, timeout: 200 };

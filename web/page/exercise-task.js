@@ -1,5 +1,5 @@
 // The words of an exercise: a stage's task, and the full statement, which is copied from the lesson's page.
-import { element } from './outputs.js';
+import { element } from './element.js';
 
 /** Plain text with `code` in backticks, as nodes. */
 export const withCode = text => text.split(/`([^`]+)`/).map((piece, index) => index % 2 ? element('code', {}, piece) : piece);

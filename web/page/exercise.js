@@ -1,10 +1,10 @@
 // An exercise on one screen: its stages and task, the cell's own editor, the verdict and the run behind it.
+import { element } from './element.js';
 import { excerptOf, light, marksOf } from './exercise-lights.js';
 import { isSolved } from './exercise-links.js';
 import { RunPanel } from './exercise-run.js';
 import { goalIn, stageAt, statementOf, taskOf, withCode } from './exercise-task.js';
 import { counted } from './notice.js';
-import { element } from './outputs.js';
 import { progress } from './record.js';
 import { remembered } from './remembered.js';
 import settings from './settings.js';

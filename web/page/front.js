@@ -1,5 +1,5 @@
 // The cluster on the front page. The build has computed its first three crashes and the lines that run; any other change needs Java.
-import { connect } from './extensions/distsys-course/static/live.js';
+import { connect } from './live.js';
 import { copyLink } from './links-to-runs.js';
 
 const stage = document.querySelector('.stage'), output = stage.querySelector('distsys-live'), view = output.querySelector('.ds-view');

@@ -1,5 +1,5 @@
 // The pager on an incident's page. It looks like the library's (see/room/controls.js), but works before Java has started.
-import { element } from './outputs.js';
+import { element } from './element.js';
 
 /** In seconds, as in distsys.outage.Timetable. */
 const PAGED = 60, STEP = 15;

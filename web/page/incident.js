@@ -1,7 +1,8 @@
 // An incident's page: from the pager to the console, and from the verdict to the repair or to a link for a colleague.
+import { element } from './element.js';
 import { pagerOf, savedShifts } from './incident-pager.js';
 import { offerLink } from './links-to-runs.js';
-import { element, linkToPages } from './outputs.js';
+import { linkToPages } from './outputs.js';
 import { progress } from './record.js';
 
 /** The name in the room's cell, where learners may have typed it. */

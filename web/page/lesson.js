@@ -1,7 +1,7 @@
 // Brings a lesson's page to life: its guesses, its pictures and its cells.
-import { watch } from './extensions/distsys-course/static/live.js';
+import { element } from './element.js';
+import { watch } from './live.js';
 import { showGuesses } from './guesses.js';
-import { element } from './outputs.js';
 import { finished, reading } from './standing.js';
 
 const article = document.querySelector('article'), { lesson } = article.dataset;

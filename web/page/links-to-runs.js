@@ -1,6 +1,6 @@
 // A run as a link: the code that makes it, and what the reader has done to its pictures. docs/site.md describes the format.
+import { element } from './element.js';
 import { offerDownload } from './notice.js';
-import { element } from './outputs.js';
 
 const PREFIX = 'run1:';
 /** RFC 9110, section 4.1, asks for support of at least 8,000 bytes in an address; beyond that, mail and chat programs may cut it. */

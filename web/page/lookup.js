@@ -3,7 +3,7 @@
 import { syntaxTree } from './editor/codemirror-language.js';
 import { StateEffect, StateField } from './editor/codemirror-state.js';
 import { EditorView, hoverTooltip, keymap, showPanel, showTooltip } from './editor/codemirror-view.js';
-import { element } from './outputs.js';
+import { element } from './element.js';
 
 /** In milliseconds. A pointer that is only on its way to the Run button should not keep the kernel busy. */
 const HOVER_TIME = 500;

@@ -1,14 +1,9 @@
 // Shows what a kernel says, on a page or in the sandbox of a shared run.
+import { element } from './element.js';
 
 const COLORS = /\x1b\[[0-9;]*m/g;
 
 export const plain = text => text.replace(COLORS, '');
-
-export function element(tag, properties, ...children) {
-  const made = Object.assign(document.createElement(tag), properties);
-  made.append(...children);
-  return made;
-}
 
 /** A debriefing links to notebooks, which are pages here. */
 export function linkToPages(outputs) {

@@ -1,5 +1,5 @@
 // At the end of a lesson's core: what remains before the lesson is done, with a link to each place.
-import { element } from './outputs.js';
+import { element } from './element.js';
 
 /** The link for one of the `remaining` of docs/progress.md. */
 function linkTo({ kind, name }, exercises) {

@@ -1,5 +1,5 @@
 // Runs a link's cells and shows the last one's outputs, inside the frame that shared.js makes. tools/course/site/linking.py packs it.
-import { connect, watch } from './extensions/distsys-course/static/live.js';
+import { connect, watch } from './live.js';
 import { show } from './outputs.js';
 import { Requests } from './requests.js';
 

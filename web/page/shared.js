@@ -1,6 +1,6 @@
 // The page that a link to a run opens. It shows the link's code as text, and after a click hands it to a sandbox: see sandbox.js.
+import { element } from './element.js';
 import { decoded } from './links-to-runs.js';
-import { element } from './outputs.js';
 import settings from './settings.js';
 
 const part = name => document.querySelector(`.shared .${name}`);

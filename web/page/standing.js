@@ -1,5 +1,5 @@
 // Shows the learner's progress: ticks in the lists of lessons, and where to continue.
-import { element } from './outputs.js';
+import { element } from './element.js';
 import { record, standing } from './record.js';
 import { showRemaining } from './remaining.js';
 import { remembered } from './remembered.js';

@@ -1,6 +1,6 @@
 // An import, edits in two tabs or a worked solution can leave a cell with a second version. It is shown above the one in use.
+import { element } from './element.js';
 import { counted, notice, withdraw } from './notice.js';
-import { element } from './outputs.js';
 
 /** By the id of the saved cell. */
 const boxes = new Map();

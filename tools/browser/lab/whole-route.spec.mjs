@@ -20,7 +20,7 @@ async function run(page, { cells }, target) {
   await cell.focus();
   await expect(cell).toContainClass('jp-mod-active');
   await page.keyboard.press('Control+Enter');
-  // A collapsed cell's prompt is always empty. The class comes from tools/labextension/static/helpers.js.
+  // A collapsed cell's prompt is always empty. The class comes from web/lab/static/helpers.js.
   if (before === '') await expect(cell).toContainClass('distsys-has-run');
   else await expect(prompt.filter({ hasText: /\[\d+\]/ })).not.toHaveText(before);
   target.hasRun = true;
@@ -57,7 +57,7 @@ async function followReadingLink(page) {
   await expect(heading).toBeHidden();
   await link.click();
   await expect(heading).toBeInViewport();
-  await page.keyboard.press('Shift'); // any key ends the scrolling: tools/labextension/static/anchors.js
+  await page.keyboard.press('Shift'); // any key ends the scrolling: web/lab/static/anchors.js
 }
 
 async function publishOwnPage(lab, stop) {

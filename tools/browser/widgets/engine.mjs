@@ -27,7 +27,7 @@ export const ask = (line) => engine.ask(line);
 export async function show(page, name) {
   await page.exposeFunction('askEngine', ask);
   await page.setContent(`<!doctype html><html lang="en"><title>An output</title><main>${JSON.parse(await ask(name))}</main></html>`);
-  const live = readFileSync(join(root, 'tools/labextension/static/live.js'), 'utf8');
+  const live = readFileSync(join(root, 'web/shared/live.js'), 'utf8');
   await page.addScriptTag({ type: 'module', content: `${live}\nwatch((element) => connect(element, askEngine, document));` });
   return page.locator('distsys-live:not([name^=report])').first();
 }

@@ -14,9 +14,8 @@ from ..base.paths import LIBRARY, LOGS, ROOT, STATE, TOOLS, shown
 from ..base.process import logged, must
 from ..base.steps import Step, digest, ensure
 from ..content import worked
-from ..install import jdk
+from ..install import editor, jdk
 from ..install import environment as course_environment
-from ..site import site_editor
 from ..site.site import solved_exercises
 from . import compiled_tests, playwright_report
 
@@ -50,7 +49,7 @@ STEP = Step("browser", "installing the browser tests' packages", lambda: digest(
 
 
 # The page's planner imports its Java grammar from CodeMirror's packages, also when a test runs it in Node.
-GRAMMAR = Job("browser", "download the Java grammar", partial(ensure, [site_editor.STEP], quietly=True))
+GRAMMAR = Job("browser", "download the Java grammar", partial(ensure, [editor.STEP], quietly=True))
 
 
 def measure() -> list[dict[str, object]]:

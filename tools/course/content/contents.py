@@ -134,5 +134,9 @@ def lesson(file: Path) -> Lesson:
                   question=" ".join(question[1].split()) if question else "", needs=needs("\n".join(prose)))
 
 
+def notebooks(folder: Path = NOTEBOOKS) -> list[Path]:
+    return sorted(folder.glob("[0-9]*/[0-9]*.ipynb"))
+
+
 def lessons(folder: Path = NOTEBOOKS) -> list[Lesson]:
-    return [lesson(file) for file in sorted(folder.glob("[0-9]*/[0-9]*.ipynb"))]
+    return [lesson(file) for file in notebooks(folder)]

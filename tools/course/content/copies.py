@@ -71,6 +71,13 @@ def parts(cell: Cell) -> Iterator[Cell]:
         yield cell | {"source": piece.strip("\n"), "id": f"{cell['id']}-{number}" if number else cell["id"]}
 
 
+def pieces_of(cell: Cell) -> Iterator[Cell]:
+    """Prose is cut at its headings, and after the mark that ends an answer."""
+    for part in parts(cell | {"id": ""}):
+        sources = re.split(f"(?<={ANSWER_ENDS})", text(part)) if part["cell_type"] == "markdown" else [text(part)]
+        yield from (part | {"source": source} for source in sources if source)
+
+
 def fold_answers(cells: list[Cell]) -> list[Cell]:
     """Code needs no fold, since it has no output yet. After a guess each heading is a cell of its own; saved copies have those ids."""
     out: list[Cell] = []

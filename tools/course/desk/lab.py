@@ -4,6 +4,7 @@ import json
 import os
 from contextlib import suppress
 from pathlib import Path
+from threading import Thread
 
 from ..base.cli_parser import Parser
 from ..base.failure import WRONG_USE, YES, Failure
@@ -11,7 +12,7 @@ from ..base.paths import DESK, NOTEBOOKS, OURS, ROOT, SOLUTIONS, WELCOME
 from ..base.say import progress
 from ..content import contents, routes
 from ..content.lessons import find_notebook
-from ..install import environment, setup
+from ..install import environment, extension, setup
 from . import server
 from .progress import overview, read
 from .server import Address
@@ -102,5 +103,6 @@ def main(arguments: list[str]) -> int:
         lab.wait_until_it_answers()
         progress("JupyterLab is running; Ctrl-C ends it.")
         address.show(page, options.json, not options.no_browser)
+        Thread(target=extension.add_grammar, daemon=True).start()  # in case set-up could not get it
         with setup.cache_meanwhile():
             return lab.wait_for_ctrl_c()

@@ -8,6 +8,7 @@ from ..base.failure import Failure
 from ..base.steps import write_atomically
 from . import environment
 
+SERVER_MODULE = "distsys_lab_server"  # extension.py writes it
 Settings = dict[str, dict[str, Any]]  # by section, then by name
 
 
@@ -17,6 +18,7 @@ def ours(kernel: str) -> dict[Path, Settings]:
     return {
         # From this folder, Jupyter reads only which extensions are on.
         etc / "jupyter_server_config.d" / "zz-distsys.json": {"ServerApp": {"jpserver_extensions": {"jupyterlab_jupytext": False}}},
+        etc / "jupyter_server_config.d" / "distsys.json": {"ServerApp": {"jpserver_extensions": {SERVER_MODULE: True}}},
         etc / "jupyter_server_config.json": {
             "KernelSpecManager": {"allowed_kernelspecs": [kernel], "ensure_native_kernel": False},
             "MultiKernelManager": {"default_kernel_name": kernel},

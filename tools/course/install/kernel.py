@@ -21,7 +21,6 @@ from . import environment, jdk, jupyter_settings, library
 NAME = "distsys"
 DISPLAY_NAME = "Java 25 (distsys)"
 TRAINING = TOOLS / "training.java"
-EXTENSION = TOOLS / "labextension"  # of JupyterLab
 FLAGS = (
     "-XX:+UseSerialGC",  # least memory; cells are single-threaded anyway
     "-XX:MaxRAMPercentage=40",  # a share, so that 1 GB on Binder and a laptop both do well
@@ -47,10 +46,6 @@ def specification_file() -> Path:
     return environment.prefix() / "share" / "jupyter" / "kernels" / NAME / "kernel.json"
 
 
-def installed_extension() -> Path:
-    return environment.prefix() / "share" / "jupyter" / "labextensions" / "distsys-course"
-
-
 def jjava() -> Path:
     return environment.prefix() / "share" / "jupyter" / "kernels" / "java" / "jjava.jar"
 
@@ -58,7 +53,7 @@ def jjava() -> Path:
 def inputs() -> str:
     """All that shapes a start-up cache: the jars, the JDK build and the flags."""
     java = jdk.find()
-    return digest(str(homes()), str(java.home), java.home / "release", " ".join(FLAGS), TRAINING, Path(__file__), EXTENSION.rglob("*.js*"),
+    return digest(str(homes()), str(java.home), java.home / "release", " ".join(FLAGS), TRAINING, Path(__file__),
                   "\n".join(f"{jar.name} {jar.stat().st_size}" for jar in sorted(library.JARS.glob("*.jar"))),
                   library.JAR, library.WILD_JAR, Path(jupyter_settings.__file__), str(jjava().stat().st_size))
 
@@ -145,7 +140,6 @@ def install() -> None:
     home = homes() / inputs()
     jar = copy_jars(home)
     jupyter_settings.add(NAME)
-    shutil.copytree(EXTENSION, installed_extension(), dirs_exist_ok=True)
     (STAMPS / CACHE.name).unlink(missing_ok=True)
     write_specification(java, jar, FLAGS)
     remove_unused(home)

@@ -10,7 +10,7 @@ from ..base.process import stop_all
 from ..base.say import progress
 from ..base.steps import due, ensure, exclusively
 from ..base.together import ensure_together
-from . import artifact, environment, kernel, library, temurin
+from . import artifact, environment, extension, kernel, library, temurin
 
 
 def everything(with_library: bool = True, with_cache: bool = True) -> None:
@@ -21,7 +21,7 @@ def everything(with_library: bool = True, with_cache: bool = True) -> None:
     if with_library or not kernel.present():
         first = [library.STEP]
         # Projects that use the library get the new one, too.
-        last = [kernel.STEP, *[kernel.CACHE] * with_cache, *[artifact.STEP] * (OURS and artifact.present())]
+        last = [extension.STEP, kernel.STEP, *[kernel.CACHE] * with_cache, *[artifact.STEP] * (OURS and artifact.present())]
     if not any(map(due, (*environment.steps(), *first, *last))):
         return  # without the lock: another terminal may hold it for the cache
     with exclusively():

@@ -7,7 +7,7 @@ from ..base.cli_parser import Parser
 from ..base.failure import YES, Failure
 from ..base.paths import COMMAND, DESK, INSTALLED, LIBRARY, OURS, ROOT, STATE, WILD
 from ..base.say import result
-from . import artifact, environment, jupyter_settings, kernel, nbgrader, wheel_library
+from . import artifact, environment, extension, jupyter_settings, kernel, nbgrader, wheel_library
 
 
 def ours() -> list[Path]:
@@ -21,7 +21,7 @@ def ours() -> list[Path]:
 
 def in_image() -> list[Path]:
     """What setup --in-place has put into a Python that is not ours."""
-    return [kernel.homes(), kernel.specification_file().parent, kernel.installed_extension()] if environment.in_place() else []
+    return [kernel.homes(), kernel.specification_file().parent, extension.folder(), *extension.loaders()] if environment.in_place() else []
 
 
 def remove(places: list[Path]) -> int:

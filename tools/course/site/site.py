@@ -18,9 +18,9 @@ from ..base.process import must
 from ..base.say import counted, progress, result
 from ..base.steps import Step, digest, ensure
 from ..content import contents, worked
-from ..install import jdk, kernel, library, own_checks, packages
+from ..install import editor, jdk, library, own_checks, packages
 from ..teaching import leaks
-from . import site_editor, site_front, tab
+from . import site_front, tab
 
 HOME = STATE / "site"
 PYTHON = HOME / "bin" / "python"
@@ -100,8 +100,7 @@ def pages(front: dict[str, Any] | None, url: str = "") -> Iterator[tuple[Path, b
 def write(folder: Path, url: str) -> int:
     """Writes the site into an empty folder, and returns how many pages it has."""
     assets = [(Path("assets", file.name), file.read_bytes()) for file in ASSETS]
-    version = digest(REQUIREMENTS, tab.BUILT / "packs" / "index.bin", WEB.rglob("*.js"), site_editor.LOCK,
-                     kernel.EXTENSION.rglob("*.js"))
+    version = digest(REQUIREMENTS, tab.BUILT / "packs" / "index.bin", WEB.rglob("*.js"), editor.LOCK)
     worker = (TEMPLATES / "service-worker.js").read_text(encoding="utf-8").replace("{{ version }}", version)
     worker = worker.replace("{{ java }}", json.dumps(tab.java_files()))
     assets.append((Path("service-worker.js"), worker.encode()))  # at the top, because it serves only the folder that it is in
@@ -144,7 +143,7 @@ def main(arguments: list[str]) -> int:
     solved = solved_exercises() if given.with_solutions else []
     if not (java := jdk.find()).tested:  # its classes are packed for natives that were written for ours
         progress(f"  warning: {jdk.untested(java)}; {jdk.remedy_for_untested()}.")
-    ensure([STEP, *tab.STEPS, site_editor.STEP, *[site_front.STEP] * OURS])
+    ensure([STEP, *tab.STEPS, editor.STEP, *[site_front.STEP] * OURS])
     progress("writing the pages …")
     with tempfile.TemporaryDirectory() as draft:
         count = write(Path(draft), url)

@@ -6,7 +6,7 @@ from html import escape
 from typing import Any
 
 from ..content.contents import GRADED
-from ..content.copies import FOLD, WRITTEN, parts
+from ..content.copies import FOLD, WRITTEN, pieces_of
 from ..content.cores import is_divider
 from ..content.notebooks import Cell, text
 from ..content.predictions import ANSWER_ENDS, ANSWER_STARTS, PREDICT, REVEAL, STRING, answer_span, asked_by, first_wordings
@@ -125,13 +125,6 @@ def with_answer(piece: Cell, identity: str, prose: Prose) -> str:
 def is_collapsed(cell: Cell) -> bool:
     """JupyterLab shows only its first line: https://nbformat.readthedocs.io/en/latest/format_description.html#cell-metadata"""
     return bool(cell["metadata"].get("jupyter", {}).get("source_hidden"))
-
-
-def pieces_of(cell: Cell) -> Iterator[Cell]:
-    """Prose is cut at its headings, and after the mark that ends an answer."""
-    for part in parts(cell | {"id": ""}):
-        sources = re.split(f"(?<={ANSWER_ENDS})", text(part)) if part["cell_type"] == "markdown" else [text(part)]
-        yield from (part | {"source": source} for source in sources if source)
 
 
 def cells(all_cells: Sequence[Cell], prose: Prose, notebook: str = "") -> Iterator[str]:

@@ -18,8 +18,7 @@ from ..base.process import must, without_java_options
 from ..base.say import progress
 from ..base.steps import Step, digest, write_atomically
 from ..content import attachments, contents, copies, routes, syllabus
-from ..install import jdk, kernel, library, maven
-from . import site_editor
+from ..install import editor, extension, jdk, kernel, library, maven
 from .linking import linked
 
 BUILT = STATE / "tab"  # the JVM and its packs, as the site serves them
@@ -168,12 +167,12 @@ def build_lite(python: Path, folder: Path) -> None:
         config = {"appName": syllabus.current().title, "disabledExtensions": disabled_extensions()} | LITE
         Path(scratch, "jupyter-lite.json").write_text(json.dumps({"jupyter-lite-schema-version": 0, "jupyter-config-data": config}))
         extensions = Path(scratch, "extensions")
-        shutil.copytree(kernel.EXTENSION, extensions / "distsys-course")
+        extension.assemble(extensions / extension.NAME)
         shutil.copytree(WEB / "notebook" / "extension", extensions / "distsys-tab")
         # It keeps a database of its tasks in the current folder.
         must([python, "-m", "jupyterlite_core", "build", "--lite-dir", scratch, "--output-dir", folder, "--no-sourcemaps",
               "--no-unused-shared-packages", "--ignore-sys-prefix", *(f"--apps={app}" for app in ("notebooks", "tree", "edit")),
-              *(f"--LiteBuildConfig.federated_extensions={extension}" for extension in sorted(extensions.iterdir()))],
+              *(f"--LiteBuildConfig.federated_extensions={one}" for one in sorted(extensions.iterdir()))],
              "site-lite", "JupyterLite could not be built", folder=Path(scratch), telling=("rror",))
     head = (WEB / "notebook" / "head.html").read_text(encoding="utf-8")
     for page in folder.glob("*/index.html"):
@@ -190,14 +189,14 @@ def machine_scripts() -> list[str]:
 
 def own_scripts() -> list[Path]:
     """In the site, they are all in one folder."""
-    return sorted([*(WEB / "notebook").glob("*.js"), *(WEB / "page").glob("*.js")])
+    return sorted(script for part in ("notebook", "page", "shared") for script in (WEB / part).glob("*.js"))
 
 
 def java_files() -> list[str]:
     """What the lessons need to run, by its place in the site."""
     own = [script.name for script in own_scripts()]
     packs = [f"packs/{name}" for name in ("index.bin", *lesson_packs())]
-    parser = [f"editor/{site_editor.file_of(package)}.js" for package in site_editor.PARSER]
+    parser = [f"editor/{editor.file_of(package)}.js" for package in editor.PARSER]
     return [f"{PLACE}/{name}" for name in (*own, *parser, "settings.js", "jszip.js", *machine_scripts(), *packs)]
 
 

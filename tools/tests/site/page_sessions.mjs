@@ -72,15 +72,19 @@ function cellOf(snippets, result, fill) {
   return { source: [...filled.map(([java]) => java), last].join('\n'), twin };
 }
 
+function generator(seed) {
+  let state = seed + 1;
+  return (bound) => {
+    state = state * 48_271 % 2_147_483_647;
+    return state % bound;
+  };
+}
+
 /** For each click: the `sources` down to its cell, the positions that `ran` first, and the results `onPage` and `fromTop`. */
 export function session(seed) {
   const [declarations, snippets, results] =
     seed % 5 ? [DECLARATIONS, SNIPPETS, RESULTS] : [RUN_DECLARATIONS, RUN_SNIPPETS, RUN_RESULTS];
-  let state = seed + 1;
-  const below = (bound) => {
-    state = state * 48_271 % 2_147_483_647;
-    return state % bound;
-  };
+  const below = generator(seed);
   const pick = (all) => all[below(all.length)];
   const filler = (letters) => (forms) => {
     const chosen = { 1: pick(letters), 2: pick(letters), '#': below(100) };
@@ -100,6 +104,35 @@ export function session(seed) {
     }).at(-1);
     const fromTop = above.map(newKernel()).at(-1);
     return { sources: above.map((cell) => cell.source), ran: due.map((cell) => cells.indexOf(cell)), onPage, fromTop };
+  });
+}
+
+/** Runs the cells at these positions as JupyterLab does. Returns, for each, the positions that ran first. */
+export function missing(sources, clicks) {
+  const cells = sources.map((source) => ({ source })), analysis = analyze(cells), ledger = new Ledger();
+  return clicks.map((at) => {
+    const first = ledger.missing(cells[at], analysis);
+    for (const cell of [...first, cells[at]]) ledger.begin(cell, analysis)();
+    return first.map((cell) => cells.indexOf(cell));
+  });
+}
+
+/** For each click in a notebook whose cells declare the same few names again and again: its result, and that of a run from the top. */
+export function notebookSession(seed) {
+  const below = generator(seed), ledger = new Ledger(), kernel = {};
+  const declaring = (name, from, step) =>
+    ({ source: `int ${name} = ${from} + ${step};`, run: (values) => values[name] = (from ? values[from] : 0) + step });
+  const randomCell = () => declaring('xyz'[below(3)], 'xyz'[below(3)], below(100));
+  const further = Array.from({ length: FURTHER_CELLS }, randomCell);
+  const cells = [...[...'xyz'].map((name) => declaring(name, 0, 1)), ...further];
+  return Array.from({ length: CLICKS }, () => {
+    if (below(3) === 0) Object.assign(further[below(FURTHER_CELLS)], randomCell());
+    const at = below(cells.length), analysis = analyze(cells), fresh = {};
+    const results = [...ledger.missing(cells[at], analysis), cells[at]].map((cell) => {
+      ledger.begin(cell, analysis)();
+      return cell.run(kernel);
+    });
+    return [results.at(-1), cells.map((cell) => cell.run(fresh))[at]];
   });
 }
 

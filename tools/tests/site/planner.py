@@ -3,7 +3,7 @@
 from pathlib import Path
 
 from course.base.steps import ensure
-from course.site import site_editor
+from course.install import editor
 
 from .test_tab import in_node
 
@@ -11,7 +11,7 @@ SESSIONS = Path(__file__).with_name("page_sessions.mjs")
 
 
 def in_planner(function: str, calls: list) -> list:
-    ensure([site_editor.STEP], quietly=True)  # for the Java grammar
+    ensure([editor.STEP], quietly=True)  # for the Java grammar
     return in_node(SESSIONS, function, calls)
 
 

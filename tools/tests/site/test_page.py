@@ -98,6 +98,15 @@ class Needs(unittest.TestCase):
                   "enum E { A } E x = E.A;", "record x(int a) { static final x NONE = new x(0); }"]
         self.assertEqual(plans(*([one, "show(x);", "show(x)"] for one in shared)), [[0]] * len(shared))
 
+    def test_in_jupyterlab_a_variable_keeps_its_changes_and_a_run_from_the_top_adds_no_cell(self):
+        sources = ["var xs = new ArrayList<Integer>();", "int n = 1;", "xs.add(n);", "int n = 2;", "xs.add(n);"]
+        self.assertEqual(in_planner("missing", [[sources, clicks] for clicks in ([2, 2], [0, 1, 2, 3, 4], [4, 2])]),
+                         [[[0, 1], []], [[]] * 5, [[0, 1, 2, 3], [1]]])
+
+    def test_in_jupyterlab_a_cell_sees_the_declarations_above_it_after_any_runs_and_edits(self):
+        for seed, clicks in enumerate(in_planner("notebookSession", [[seed] for seed in range(50)])):
+            self.assertEqual(*zip(*clicks, strict=True), f"seed {seed}")
+
     def test_any_order_of_runs_and_edits_gives_the_results_of_a_run_from_the_top(self):
         sessions = in_planner("session", [[seed] for seed in range(32 if QUICK else 190)])
         for seed, clicks in enumerate(sessions):

@@ -1,4 +1,4 @@
-"""What web/page/library.js assumes about the library is true of its public API, which PublicApiTest keeps complete."""
+"""What web/shared/library.js assumes about the library is true of its public API, which PublicApiTest keeps complete."""
 
 import re
 import unittest
@@ -48,7 +48,7 @@ METHOD = re.compile(r"  (?!requires |matches )(?:(?P<result>.+) )?(?P<name>\w+)\
 @cache
 def listed(constant: str, name: str) -> bool:
     """Whether one of the patterns in library.js matches a name."""
-    [pattern] = re.findall(rf"const {constant} =\s+/(.+)/;", (WEB / "page" / "library.js").read_text(encoding="utf-8"))
+    [pattern] = re.findall(rf"const {constant} =\s+/(.+)/;", (WEB / "shared" / "library.js").read_text(encoding="utf-8"))
     return bool(re.search(pattern, name))
 
 
@@ -77,7 +77,7 @@ class Library(unittest.TestCase):
         read_only = {(owner, name) for owner, names in READ_ONLY.items() for name in names.split()}
         self.assertEqual(present - changing, read_only,
                          "if a new method changes its object, or hands out a part that can be changed, add it to CHANGES_RESULT in "
-                         "web/page/library.js, and move its type to RESULT; otherwise add it to READ_ONLY here")
+                         "web/shared/library.js, and move its type to RESULT; otherwise add it to READ_ONLY here")
 
     def test_a_chain_of_calls_gives_no_more_than_the_planner_thinks(self):
         for owner, method in methods():
@@ -93,5 +93,5 @@ class Library(unittest.TestCase):
                   if re.search(r"\b(boolean|int|long|double|String|Object|[A-Z])\[]", method["parameters"])}
         self.assertEqual({(owner, name) for owner, name in takers if not listed("WRITES_ARRAY", name)},
                          {(owner, name) for owner, names in KEEP_THEIR_ARRAYS.items() for name in names.split()},
-                         "if a new method writes to its array, add it to WRITES_ARRAY in web/page/library.js; "
+                         "if a new method writes to its array, add it to WRITES_ARRAY in web/shared/library.js; "
                          "otherwise add it to KEEP_THEIR_ARRAYS here")

@@ -8,7 +8,7 @@ import unittest
 from course.base.paths import NOTEBOOKS
 from course.base.steps import ensure
 from course.content.notebooks import text
-from course.site import site_editor
+from course.install import editor
 
 from ..depth import QUICK, needs_node
 from .planner import in_planner, plans
@@ -52,12 +52,12 @@ class Syntax(unittest.TestCase):
         sources = [text(cell) for file in notebooks for cell in json.loads(file.read_text(encoding="utf-8"))["cells"]
                    if cell["cell_type"] == "code"]
         self.assertGreater(len(sources), 100)
-        self.assertEqual(in_planner("unparsed", [[sources]]), [[]], "teach web/page/syntax.js this syntax, or pages will run more cells")
+        self.assertEqual(in_planner("unparsed", [[sources]]), [[]], "teach web/shared/syntax.js this syntax, or pages will run more cells")
 
     def test_the_offline_copy_has_every_module_of_the_parser(self):
-        ensure([site_editor.STEP], quietly=True)
-        modules = {f"{site_editor.file_of(package)}.js" for package in site_editor.PARSER}
-        code = "".join((site_editor.BUILT / module).read_text(encoding="utf-8") for module in modules)
+        ensure([editor.STEP], quietly=True)
+        modules = {f"{editor.file_of(package)}.js" for package in editor.PARSER}
+        code = "".join((editor.BUILT / module).read_text(encoding="utf-8") for module in modules)
         self.assertEqual({"lezer-java.js", *re.findall(r"^import .* from '\./(.+)'", code, re.M)}, modules)
 
     def test_a_variable_may_have_the_name_of_a_contextual_keyword(self):

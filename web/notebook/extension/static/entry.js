@@ -1,4 +1,4 @@
-// A prebuilt extension without a bundler, like tools/labextension. It is served from run/extensions/distsys-tab/static/.
+// A prebuilt extension without a bundler, like web/lab. It is served from run/extensions/distsys-tab/static/.
 (() => {
   const top = new URL('../../../', document.currentScript.src);
   let packages;

@@ -21,7 +21,7 @@ import org.dflib.jjava.jupyter.messages.comm.CommOpenCommand;
  */
 final class Comms {
 
-    /** As in tools/labextension. */
+    /** As in web/lab. */
     private static final String TARGET = "distsys";
 
     private final Set<String> ours = new HashSet<>();

@@ -11,7 +11,7 @@ import distsys.see.touch.Responders;
 /** Answers the questions of outputs: a touch, a knob, a guess. Public for the kernel in a browser tab; not for cells. */
 public final class Pictures {
 
-    /** The question of tools/labextension/static/remaining.js, which belongs to no output. */
+    /** The question of web/lab/static/remaining.js, which belongs to no output. */
     private static final String PROGRESS = "{\"name\":\"progress\"}";
 
     static {

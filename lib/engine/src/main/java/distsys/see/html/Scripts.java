@@ -32,7 +32,7 @@ public final class Scripts {
      * <p>Its element has two lines. The first carries the script and unpacks it, unless the page has it already. The second adds the
      * picture to a queue, which waits for the script. So a page needs the first line only once, anywhere:
      * {@code tools/course/authoring/scripts.py} removes the other copies from a notebook, and
-     * {@code tools/labextension} finds one that has not been rendered.
+     * {@code web/lab} finds one that has not been rendered.
      */
     public static final class Script {
 

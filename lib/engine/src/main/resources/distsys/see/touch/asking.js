@@ -1,4 +1,4 @@
-// What outputs that ask an engine share. host is their element; engine(question) promises the answer (tools/labextension/static/live.js).
+// What outputs that ask an engine share. host is their element; engine(question) promises the answer (web/shared/live.js).
 
 /** After this many milliseconds without an answer, the reader is told that it is still to come. */
 const PATIENCE = 500;

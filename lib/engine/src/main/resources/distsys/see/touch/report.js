@@ -46,7 +46,7 @@ function drawSolution({solution, yours}) {
   return listings(listing("Your code", yours), listing("A solution (lines that differ are highlighted)", ...lines));
 }
 
-/** What the notebook around the report can do, if there is one: tools/labextension/static/outputs.js fills it in. */
+/** What the notebook around the report can do, if there is one: web/lab/static/outputs.js fills it in. */
 function notebook() {
   const detail = {};
   host.dispatchEvent(new CustomEvent("distsys-notebook", {bubbles: true, detail}));

@@ -37,6 +37,28 @@ export class Ledger {
     return this.hasRun(cell, analysis) && parse(cell.source).names.every(name => this.declarers.get(name) === cell);
   }
 
+  /**
+   * As `due`, but for a notebook, where a variable keeps what cells have done to it. So a cell is missing only if it has not run as it
+   * now reads, or if another cell has replaced a declaration that is needed.
+   */
+  missing(target, analysis) {
+    const { plan } = analysis.get(target), missing = new Set(plan.filter(cell => cell === target || !this.hasRun(cell, analysis)));
+    for (let known = 0; known < missing.size;) {
+      known = missing.size;
+      const actual = new Map(this.declarers), expected = new Map();
+      for (const cell of plan) {
+        const { reads, plan: needs } = analysis.get(cell), { names } = parse(cell.source);
+        if (needs.some(one => missing.has(one))) {
+          missing.add(cell);
+          for (const [name, declarer] of expected) if (reads.has(name) && actual.get(name) !== declarer) missing.add(declarer);
+          for (const name of names) actual.set(name, cell);
+        }
+        for (const name of names) expected.set(name, cell);
+      }
+    }
+    return plan.filter(cell => missing.has(cell) && cell !== target);
+  }
+
   /** The cells to run before `target`, in their order. A change cannot be undone, so its variable is made anew. */
   due(target, analysis) {
     const { plan } = analysis.get(target), due = new Set([target]);

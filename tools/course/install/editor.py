@@ -1,4 +1,4 @@
-"""Puts CodeMirror, the editor on a lesson's page, into the site. Its packages are ES modules, so neither Node nor a bundler is needed."""
+"""Downloads CodeMirror, the editor on a lesson's page, and its grammar. They are ES modules, so neither Node nor a bundler is needed."""
 
 import base64
 import hashlib
@@ -9,8 +9,10 @@ import re
 import shutil
 import tarfile
 import urllib.request
+from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from http.client import HTTPException
+from pathlib import Path
 
 from ..base.failure import Failure
 from ..base.paths import STATE, WEB
@@ -19,7 +21,7 @@ from ..base.steps import Step, digest
 LOCK = WEB / "editor" / "package-lock.json"
 BUILT = STATE / "tab" / "editor"
 REGISTRY = "https://registry.npmjs.org"
-# What the planner in web/page/ needs even if no editor is opened: the Java grammar, and the packages that it imports.
+# What the planner in web/shared/ needs even if no editor is opened: the Java grammar, and the packages that it imports.
 PARSER = ("@lezer/java", "@lezer/lr", "@lezer/common", "@lezer/highlight")
 SECONDS, ATTEMPTS = 30, 3
 BARE_IMPORT = re.compile(r"""^((?:import|export) [^'"\n]*from )['"]([^.'"][^'"]*)['"]""", re.M)
@@ -29,7 +31,7 @@ def file_of(package: str) -> str:
     return package.removeprefix("@").replace("/", "-")
 
 
-def download(address: str, attempts: int = ATTEMPTS) -> bytes:
+def download(address: str, attempts: int) -> bytes:
     try:
         with urllib.request.urlopen(address, timeout=SECONDS) as response:
             return bytes(response.read())
@@ -39,29 +41,29 @@ def download(address: str, attempts: int = ATTEMPTS) -> bytes:
         raise Failure(f"the editor could not be downloaded from {address} ({problem}); check your network connection.") from None
 
 
-def add(package: str, version: str, integrity: str) -> None:
+def add(folder: Path, package: str, version: str, integrity: str, attempts: int) -> None:
     """The address is `dist.tarball` in https://github.com/npm/registry/blob/main/docs/responses/package-metadata.md"""
     registry = os.environ.get("npm_config_registry") or os.environ.get("NPM_CONFIG_REGISTRY") or REGISTRY
-    packed = download(f"{registry.rstrip('/')}/{package}/-/{package.rpartition('/')[2]}-{version}.tgz")
+    packed = download(f"{registry.rstrip('/')}/{package}/-/{package.rpartition('/')[2]}-{version}.tgz", attempts)
     if f"sha512-{base64.b64encode(hashlib.sha512(packed).digest()).decode()}" != integrity:
         raise Failure(f"the download of {package} is not the file that {LOCK.name} names; run this again.")
     with tarfile.open(fileobj=io.BytesIO(packed)) as archive:
         files = {member.name.removeprefix("package/"): content.read() for member in archive if (content := archive.extractfile(member))}
     about = json.loads(files["package.json"])
     module = files[about["exports"].get(".", about["exports"])["import"].removeprefix("./")].decode()
-    (BUILT / f"{file_of(package)}.js").write_text(BARE_IMPORT.sub(lambda found: f"{found[1]}'./{file_of(found[2])}.js'", module),
-                                                 encoding="utf-8")
-    (BUILT / f"{file_of(package)}.LICENSE.txt").write_bytes(files.get("LICENSE", about["license"].encode()))
+    (folder / f"{file_of(package)}.js").write_text(BARE_IMPORT.sub(lambda found: f"{found[1]}'./{file_of(found[2])}.js'", module),
+                                                  encoding="utf-8")
+    (folder / f"{file_of(package)}.LICENSE.txt").write_bytes(files.get("LICENSE", about["license"].encode()))
 
 
-def install() -> None:
+def download_into(folder: Path, only: Sequence[str] = (), attempts: int = ATTEMPTS) -> None:
     """https://docs.npmjs.com/cli/configuring-npm/package-lock-json#packages"""
-    shutil.rmtree(BUILT, ignore_errors=True)
-    BUILT.mkdir(parents=True)
-    packages = json.loads(LOCK.read_text(encoding="utf-8"))["packages"]
+    shutil.rmtree(folder, ignore_errors=True)
+    folder.mkdir(parents=True)
+    places = json.loads(LOCK.read_text(encoding="utf-8"))["packages"]
+    locked = {place.removeprefix("node_modules/"): about for place, about in places.items() if place}
     with ThreadPoolExecutor(4) as pool:
-        list(pool.map(lambda place: add(place.removeprefix("node_modules/"), packages[place]["version"], packages[place]["integrity"]),
-                      filter(None, packages)))
+        list(pool.map(lambda name: add(folder, name, locked[name]["version"], locked[name]["integrity"], attempts), only or locked))
 
 
-STEP = Step("site-editor", "downloading CodeMirror", lambda: digest(LOCK), BUILT.exists, install)
+STEP = Step("site-editor", "downloading CodeMirror", lambda: digest(LOCK), BUILT.exists, lambda: download_into(BUILT))

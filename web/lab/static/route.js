@@ -1,5 +1,6 @@
 // The Next link at the end of a lesson's core. It is not a cell, so it is never saved, merged or taken for the learner's edit.
-import { element, LESSON, LINK, standingOf } from './remaining.js';
+import { element } from './element.js';
+import { LESSON, LINK, standingOf } from './remaining.js';
 
 /** As in tools/course/content/cores.py. */
 const DIVIDER = /^## Going further *$/m;

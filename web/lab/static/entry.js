@@ -57,6 +57,19 @@
     });
   }
 
+  /** None in JupyterLite, or on a server that does not show the desk. */
+  async function pluginsForInstalledCourse() {
+    const { PageConfig } = await shared('@jupyterlab/coreutils'), lessons = PageConfig.getOption('distsysLessons');
+    if (!lessons) return [];
+    const [{ prepare }, { ILayoutRestorer }, { ICommandPalette }, { INotebookTracker }] = await Promise.all([
+      import(new URL('installed.js', here)), ...['application', 'apputils', 'notebook'].map((one) => shared(`@jupyterlab/${one}`))]);
+    const activate = await prepare(shared, JSON.parse(lessons));
+    return [{
+      id: `${name}:installed`, autoStart: true, requires: [INotebookTracker], optional: [ILayoutRestorer, ICommandPalette],
+      activate: (app, tracker, restorer, palette) => activate({ app, tracker, restorer, palette }),
+    }];
+  }
+
   globalThis._JUPYTERLAB ??= {};
   globalThis._JUPYTERLAB[name] = {
     init: (scope) => {
@@ -64,14 +77,15 @@
     },
     get: async () => {
       const [{ INotebookTracker, NotebookActions }, { connectOutputs }, { supplyScripts }, { offerRemaining }, { hideHelpers },
-        { offerNext }, { openLinkedFolds }, { supportIncidents }, ...ui] = await Promise.all([
+        { offerNext }, { openLinkedFolds }, { supportIncidents }, { goOnFromOutputs }, installed, ...ui] = await Promise.all([
         shared('@jupyterlab/notebook'), import(new URL('outputs.js', here)), import(new URL('scripts.js', here)),
         import(new URL('remaining.js', here)), import(new URL('helpers.js', here)),
         import(new URL('route.js', here)), import(new URL('anchors.js', here)), import(new URL('incidents.js', here)),
-        shared('@jupyterlab/apputils'), shared('@lumino/widgets')]);
+        import(new URL('going-on.js', here)), pluginsForInstalledCourse(), shared('@jupyterlab/apputils'), shared('@lumino/widgets')]);
       const plugin = {
         id: `${name}:reading`, autoStart: true, requires: [INotebookTracker],
-        activate: (_, tracker) => {
+        activate: ({ commands }, tracker) => {
+          goOnFromOutputs(commands, tracker);
           openFolds(tracker, NotebookActions);
           keepInView(NotebookActions);
           connectOutputs(tracker, NotebookActions);
@@ -83,7 +97,7 @@
           supportIncidents(tracker);
         },
       };
-      return () => ({ default: plugin, __esModule: true });
+      return () => ({ default: [plugin, ...installed], __esModule: true });
     },
   };
 })();

@@ -39,6 +39,16 @@ function reveal(notebook, fragment) {
   return true;
 }
 
+/** Selects the cell with this id, if it still exists, and scrolls to it; with `part`, to what matches that selector in it. */
+export function goTo(notebook, id, part) {
+  const index = notebook.widgets.findIndex((cell) => cell.model.id === id), cell = notebook.widgets[index];
+  if (!cell) return;
+  notebook.activeCellIndex = index;
+  if (!cell.node.isConnected) notebook.scrollToItem(index, 'start');
+  cell.node.focus({ preventScroll: true });
+  scrollTo(cell, () => part && cell.node.querySelector(part) || cell.node);
+}
+
 /** `tracker` is an INotebookTracker. */
 export function openLinkedFolds(tracker) {
   tracker.widgetAdded.connect((_, panel) => {

@@ -1,17 +1,12 @@
 // A button in a lesson's toolbar that lists what remains before the lesson is done. Each item leads to its cell.
+import { goTo } from './anchors.js';
+import { element } from './element.js';
 import { send } from './outputs.js';
 
 const TITLE = 'What remains', WORDS = { guess: 'Make a guess: ', exercise: 'Solve the exercise ', end: 'Run the last cell' };
 /** A lesson is a notebook such as 1-the-problem/15-time-and-clocks.ipynb: tools/course/content/contents.py. */
 export const LESSON = /(^|\/)\d[^/]*\/\d[^/]*\.ipynb$/;
 export const LINK = 'color:var(--jp-content-link-color);text-decoration:underline';
-export const element = (tag, properties) => Object.assign(document.createElement(tag), properties);
-
-function goTo(notebook, id) {
-  const index = notebook.widgets.findIndex((cell) => cell.model.id === id);
-  notebook.activeCellIndex = index;
-  notebook.scrollToItem(index, 'center');
-}
 
 /** Promises what `./course progress --json` prints, with this notebook's `lesson`; or else a `problem`. */
 export async function standingOf(panel) {

@@ -10,6 +10,9 @@ const WAITING = /<script>(?=\(\(h,\.\.\.c\)=>.*?\}\)\("([0-9a-f]+)")/g;
 /** The first lines of script elements, by hash, from all trusted outputs that have been seen. */
 const known = new Map();
 
+/** `scripts` are those of an installed lesson, by hash. */
+export const addScripts = (scripts) => Object.entries(scripts).forEach(([hash, line]) => known.set(hash, line));
+
 /** The outputs whose scripts JupyterLab would run itself. */
 function* trustedOutputs(notebook) {
   for (const { outputs } of notebook.model?.cells ?? []) {

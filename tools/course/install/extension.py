@@ -1,0 +1,78 @@
+"""Installs the JupyterLab extension of web/lab/, and its half in the server: docs/jupyterlab.md."""
+
+import shutil
+from pathlib import Path
+
+from ..base.failure import Failure
+from ..base.paths import COURSE, TOOLS, WEB
+from ..base.say import progress
+from ..base.steps import Step, digest, write_atomically
+from . import editor, environment
+from .jupyter_settings import SERVER_MODULE
+
+NAME = "distsys-course"
+# Binder's or a hub's server has neither our variables nor our path, and its terminals must not inherit them.
+LOADER = '''"""Written by the course's set-up. It loads tools/course/lab_server.py."""
+import os
+import sys
+
+before = dict(os.environ)
+os.environ.update(DISTSYS_FOLDER={course!r}, DISTSYS_DESK=before.get("DISTSYS_DESK") or {desk!r})
+sys.path.insert(0, {tools!r})
+try:
+    from course.lab_server import load as _load_jupyter_server_extension
+finally:
+    del sys.path[0]
+    os.environ.clear()
+    os.environ.update(before)
+
+
+def _jupyter_server_extension_points():
+    return [dict(module=__name__)]
+'''
+
+
+def folder() -> Path:
+    return environment.prefix() / "share" / "jupyter" / "labextensions" / NAME
+
+
+def loaders() -> list[Path]:
+    """Debian's Python calls the folder dist-packages, and conda's has it under two names."""
+    return sorted({packages.resolve() / f"{SERVER_MODULE}.py" for packages in environment.prefix().glob("lib/python*/*-packages")})
+
+
+def loader() -> str:
+    desk = environment.for_kernels().get("DISTSYS_DEFAULT_DESK", "")
+    return LOADER.format(course=str(COURSE), desk=desk, tools=str(TOOLS))
+
+
+def assemble(target: Path) -> None:
+    """As in the site, a front end's scripts and the shared ones end up in one folder."""
+    shutil.copytree(WEB / "lab", target, dirs_exist_ok=True)
+    shutil.copytree(WEB / "shared", target / "static", dirs_exist_ok=True)
+
+
+def add_grammar() -> None:
+    """JupyterLab's own Java grammar is too old for records. Only the planner needs ours, so set-up goes on without it."""
+    grammar, version = folder() / "static" / "editor", digest(editor.LOCK)
+    if (grammar / version).exists():
+        return
+    try:
+        editor.download_into(grammar, editor.PARSER, attempts=1)
+        (grammar / version).touch()
+    except (Failure, OSError):
+        progress("  note: the Java grammar could not be downloaded from npm, so run a lesson's cells in order; the next start tries again")
+
+
+def install() -> None:
+    assemble(folder())
+    for file in loaders():
+        write_atomically(file, loader())
+    add_grammar()
+
+
+def inputs() -> str:
+    return digest(loader(), editor.LOCK, (WEB / "lab").rglob("*.*"), (WEB / "shared").rglob("*.*"))
+
+
+STEP = Step("extension", "installing the JupyterLab extension", inputs, lambda: folder().exists(), install, 1)

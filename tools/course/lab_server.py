@@ -1,0 +1,81 @@
+"""What the JupyterLab extension needs to know without a kernel: the lessons' outputs and the learner's progress.
+
+https://jupyter-server.readthedocs.io/en/latest/developers/extensions.html
+"""
+
+import asyncio
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+import nbformat
+from jupyter_server.auth.decorator import authorized
+from jupyter_server.base.handlers import APIHandler
+from jupyter_server.serverapp import ServerApp
+from jupyter_server.utils import url_path_join
+from tornado.web import HTTPError, authenticated
+
+from .authoring.scripts import CARRIED
+from .base.failure import Failure
+from .base.paths import DESK, NOTEBOOKS
+from .content import contents, routes
+from .content.previews import previews
+from .desk import progress
+
+lessons = cache(contents.lessons)  # the desk, too, is updated only when the server starts
+
+
+def notebooks() -> list[str]:
+    return [file.relative_to(NOTEBOOKS).as_posix() for file in contents.notebooks()]
+
+
+def standing(route: str | None = None) -> dict[str, Any]:
+    """What `./course progress --json` prints, with all `routes`; or else a `problem`. It first switches to `route`, if given."""
+    try:
+        offered = routes.all_routes(lessons())
+        if route is not None:
+            progress.choose(route, offered, DESK)
+        found = progress.overview(progress.read(DESK / "progress.json"), lessons(), DESK, offered)
+        return found | {"routes": [{"id": one.id, "title": one.title} for one in offered]}
+    except (Failure, OSError) as failure:
+        return {"problem": str(failure)}
+
+
+class LessonHandler(APIHandler):
+    auth_resource = "contents"
+
+    @authenticated
+    @authorized
+    async def get(self, notebook: str) -> None:
+        if notebook not in notebooks():
+            raise HTTPError(404)
+        cells = nbformat.v4.reads((NOTEBOOKS / notebook).read_text(encoding="utf-8"))["cells"]  # it joins each text's lines
+        # The only copy of a picture's script may be in an output that is withheld.
+        pages = (output.get("data", {}).get("text/html", "") for cell in cells for output in cell.get("outputs", []))
+        scripts = {script["hash"]: script[0] for page in pages for script in CARRIED.finditer(page)}
+        self.finish({"cells": list(previews(cells)), "scripts": scripts})
+
+
+class ProgressHandler(APIHandler):
+    auth_resource = "contents"
+
+    @authenticated
+    @authorized
+    async def get(self) -> None:
+        self.finish(await asyncio.to_thread(standing))
+
+    @authenticated
+    @authorized
+    async def post(self) -> None:
+        self.finish(await asyncio.to_thread(standing, self.get_query_argument("route")))
+
+
+def load(server: ServerApp) -> None:
+    """Does nothing on a server that does not show the desk."""
+    top = Path(server.root_dir).resolve()
+    if not DESK.is_relative_to(top):
+        return
+    paths = {notebook: (DESK / notebook).relative_to(top).as_posix() for notebook in notebooks()}
+    server.web_app.settings.setdefault("page_config_data", {})["distsysLessons"] = paths
+    base = url_path_join(server.base_url, "distsys")
+    server.web_app.add_handlers(".*$", [(f"{base}/lessons/(.+)", LessonHandler), (f"{base}/progress", ProgressHandler)])

@@ -1,0 +1,27 @@
+"""What JupyterLab shows of a lesson before its cells have run."""
+
+import json
+import unittest
+
+from course.content import contents
+from course.content.previews import previews
+
+
+def code(source):
+    return {"cell_type": "code", "source": source, "metadata": {}, "outputs": ["result"]}
+
+
+class Previews(unittest.TestCase):
+    def test_a_guess_its_answer_and_a_check_have_none(self):
+        marked = {"cell_type": "markdown", "source": "Let's see. <!-- reveal -->", "metadata": {}}
+        cells = [code("before()"), code('predict(q, "", "a", "b")'), marked, code("experiment()"), code("reveal(q, a)"),
+                 code("after()"), code('grade("00-x", X.class)')]
+        self.assertEqual([one["source"] for one in previews(cells) if one["outputs"]], ["before()", "after()"])
+        self.assertEqual([one["source"] for one in previews(cells) if one["isAnswer"]], ["experiment()", "reveal(q, a)"])
+
+    def test_every_lesson_has_some_and_none_states_an_answer(self):
+        for file in contents.notebooks():
+            outputs = [output for one in previews(json.loads(file.read_bytes())["cells"]) for output in one["outputs"]]
+            self.assertTrue(outputs, file.name)
+            self.assertFalse(any("The answer: " in "".join(output.get("text") or output.get("data", {}).get("text/plain", ""))
+                                 for output in outputs), file.name)

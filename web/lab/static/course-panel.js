@@ -1,0 +1,131 @@
+// The course in the left sidebar: the route, what is done, and where to continue. It needs no kernel.
+import { goTo } from './anchors.js';
+import { element } from './element.js';
+
+const ICON = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24" width="16"><path class="jp-icon3" fill="#616161"
+  d="M12 3 1 9l11 6 9-5v7h2V9zM5 13v4l7 4 7-4v-4l-7 4z"/></svg>`;
+const ID = 'distsys-course', SHOWN_KEY = 'distsys course panel shown';
+/** In milliseconds, so that Run All does not ask the server after every cell. */
+const PAUSE = 500;
+
+/** "13 · RPC" as its title and its number. */
+function titleOf({ title }) {
+  const [, number = '', words = title] = /^(\d\w*) · (.*)/.exec(title) ?? [];
+  return [words, ' ', element('small', {}, number)];
+}
+
+class CoursePanel {
+  node = element('nav', { className: ID, ariaLabel: 'Course' });
+  standing = null;
+  shown = '';
+  requests = 0;
+
+  constructor(commands, tracker, course) {
+    Object.assign(this, { commands, tracker, course });
+  }
+
+  async refresh(route) {
+    const request = ++this.requests, standing = await this.course.standing(route);
+    if (request !== this.requests) return;
+    this.standing = standing;
+    const parts = standing.problem ? [element('p', {}, standing.problem)] : this.parts();
+    const html = parts.map((part) => part.outerHTML).join('');
+    if (html === this.shown) return; // the learner's focus and open lists stay
+    const focused = [...this.node.querySelectorAll('button, select')].indexOf(document.activeElement);
+    this.shown = html;
+    this.node.replaceChildren(...parts);
+    this.node.querySelectorAll('button, select')[focused]?.focus();
+  }
+
+  parts() {
+    const { route, routes, lessons } = this.standing, named = (name) => lessons.find((one) => one.lesson === name);
+    const onRoute = [route.stops, ...Object.values(route.electives)].flat();
+    const choice = element('select', { ariaLabel: 'Route', onchange: () => this.refresh(choice.value) },
+      ...routes.map(({ id, title }) => element('option', { value: id, defaultSelected: id === route.id }, title)));
+    return [
+      routes.length > 1 ? choice : element('h2', {}, route.title),
+      element('label', {}, `${route.done} of ${route.stops.length} ${route.implicit ? 'lessons' : 'stops'} done`,
+        element('progress', { value: route.done, max: route.stops.length })),
+      this.continuation(),
+      ...route.units.map(({ title, stops }) => element('section', {}, title ? element('h2', {}, title) : '', this.list(stops.map(named)),
+        this.folded('Electives', stops.flatMap((stop) => route.electives[stop] ?? []).map(named)))),
+      element('section', {}, this.folded('Not on this route', lessons.filter((one) => !onRoute.includes(one.lesson)))),
+    ];
+  }
+
+  continuation() {
+    const { next, where } = this.standing;
+    if (!next) return element('p', {}, '✓ You have finished this route.');
+    return element('button', { className: 'distsys-continue', onclick: () => this.continue() },
+      element('b', {}, where ? 'Continue' : 'Start'), ' ', titleOf(next)[0]);
+  }
+
+  list(lessons) {
+    const current = this.course.lessonIn(this.tracker.currentWidget);
+    return element('ol', {}, ...lessons.map((lesson) => {
+      const [ariaLabel, sign] = lesson.done ? ['done', '✓'] : lesson.state === 'new' ? ['not begun', '○'] : ['begun', '◐'];
+      return element('li', {}, element('button',
+        { ariaCurrent: lesson.notebook === current ? 'page' : null, onclick: () => this.open(lesson) },
+        element('span', { role: 'img', ariaLabel, title: ariaLabel }, sign), element('span', {}, ...titleOf(lesson))));
+    }));
+  }
+
+  folded(title, lessons) {
+    if (!lessons.length) return '';
+    const list = this.list(lessons), open = Boolean(list.querySelector('[aria-current]'));
+    return element('details', { open }, element('summary', {}, `${title} (${lessons.length})`), list);
+  }
+
+  open({ notebook }) { return this.commands.execute('docmanager:open', { path: this.course.paths[notebook] }); }
+
+  /** Opens the next stop; if the learner was last there, at the cell that they ran last. */
+  async continue() {
+    await this.refresh();
+    const { next, where } = this.standing, panel = next && await this.open(next);
+    if (!panel || where?.lesson !== next.lesson || !where.cell) return;
+    await panel.revealed;
+    goTo(panel.content, where.cell);
+  }
+}
+
+/** After that, JupyterLab restores whichever sidebar the learner has chosen. */
+function isFirstVisit() {
+  try {
+    const isFirst = !localStorage.getItem(SHOWN_KEY);
+    localStorage.setItem(SHOWN_KEY, 'yes');
+    return isFirst;
+  } catch {
+    return false;
+  }
+}
+
+/** `restorer` and `palette` are null in a front end without them. */
+export function addCoursePanel({ app, tracker, restorer, palette }, course, { LabIcon, NotebookActions, Widget }) {
+  const panel = new CoursePanel(app.commands, tracker, course), widget = new Widget({ node: panel.node });
+  widget.id = ID;
+  Object.assign(widget.title, { caption: 'Course', icon: new LabIcon({ name: `${ID}:route`, svgstr: ICON }) });
+  app.shell.add(widget, 'left', { rank: 0 });
+  restorer?.add(widget, ID);
+
+  const commands = {
+    show: ['Show the Course', () => app.shell.activateById(ID)],
+    continue: ['Continue the Course', () => panel.continue()],
+  };
+  for (const [name, [label, execute]] of Object.entries(commands)) {
+    app.commands.addCommand(`distsys:${name}`, { label, execute });
+    palette?.addItem({ command: `distsys:${name}`, category: 'Course' });
+  }
+
+  let timer;
+  const refreshSoon = () => {
+    clearTimeout(timer);
+    timer = setTimeout(() => panel.refresh(), PAUSE);
+  };
+  NotebookActions.executed.connect(refreshSoon);
+  tracker.currentChanged.connect(refreshSoon);
+  for (const type of ['focus', 'distsys-guessed']) addEventListener(type, refreshSoon);
+  app.restored.then(() => {
+    if (isFirstVisit()) app.shell.activateById(ID);
+    panel.refresh();
+  });
+}

@@ -1,0 +1,34 @@
+// The installed course, as tools/course/lab_server.py tells it. JupyterLite has no server, and so none of this.
+
+export class Course {
+  #built = new WeakMap();
+
+  /** `paths` has each lesson's path on this server, by its path on the desk. */
+  constructor(paths, ServerConnection) {
+    Object.assign(this, { paths, ServerConnection });
+  }
+
+  /** The path on the desk; undefined for any notebook but the desk's own copy of a lesson. */
+  lessonIn(panel) { return Object.keys(this.paths).find((notebook) => this.paths[notebook] === panel?.context.path); }
+
+  async #ask(path, method = 'GET') {
+    const { makeRequest, makeSettings } = this.ServerConnection, settings = makeSettings();
+    const response = await makeRequest(`${settings.baseUrl}distsys/${path}`, { method }, settings);
+    if (!response.ok) throw new Error(`${path}: ${response.status}`);
+    return response.json();
+  }
+
+  /** Promises the lesson's code `cells` (tools/course/content/previews.py) and their `scripts`; none if the request fails. */
+  built(panel) {
+    if (!this.#built.has(panel)) {
+      this.#built.set(panel, this.#ask(`lessons/${encodeURI(this.lessonIn(panel))}`).catch(() => ({ cells: [], scripts: {} })));
+    }
+    return this.#built.get(panel);
+  }
+
+  /** Promises what `./course progress --json` prints, or else a `problem`. It first switches to `route`, if given. */
+  standing(route) {
+    return (route ? this.#ask(`progress?route=${encodeURIComponent(route)}`, 'POST') : this.#ask('progress'))
+      .catch(() => ({ problem: 'Your progress could not be loaded. Is JupyterLab still running in its terminal?' }));
+  }
+}

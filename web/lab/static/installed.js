@@ -1,0 +1,28 @@
+// What the extension adds where the course is installed on the server.
+import { addCoursePanel } from './course-panel.js';
+import { Course } from './course.js';
+import { element } from './element.js';
+import { runPrerequisites } from './prerequisites.js';
+import { showPreviews } from './previews.js';
+
+/** Errors and the debugger cite lines by number. The View menu can still hide them. */
+function showLineNumbers({ content }) {
+  content.editorConfig = { ...content.editorConfig, code: { ...content.editorConfig.code, lineNumbers: true } };
+}
+
+/** Promises the function that activates it. `shared(name)` promises one of JupyterLab's modules; for `paths`, see course.js. */
+export async function prepare(shared, paths) {
+  const [{ Dialog }, { CodeCell }, { NotebookActions }, outputarea, { ServerConnection }, { LabIcon }] = await Promise.all(
+    ['apputils', 'cells', 'notebook', 'outputarea', 'services', 'ui-components'].map((name) => shared(`@jupyterlab/${name}`)));
+  const { Widget } = await shared('@lumino/widgets'), course = new Course(paths, ServerConnection);
+  document.head.append(element('link', { rel: 'stylesheet', href: new URL('installed.css', import.meta.url) }));
+  return (services) => {
+    addCoursePanel(services, course, { LabIcon, NotebookActions, Widget });
+    runPrerequisites(services.tracker, course, CodeCell, { Dialog, Widget });
+    services.tracker.widgetAdded.connect((_, panel) => {
+      if (!course.lessonIn(panel)) return;
+      showPreviews(panel, course, outputarea);
+      panel.revealed.then(() => panel.isDisposed || showLineNumbers(panel));
+    });
+  };
+}

@@ -1,0 +1,139 @@
+// Before a lesson's cell runs, this runs the cells above it that it needs and that the kernel lacks.
+// Like Run All, it sends them all without waiting: after an error, the kernel drops the rest (distsys.kernel.StopOnError).
+import { cellsOf, loadPlanner, originalsOf } from './planning.js';
+import { RunNotes, statusOf } from './run-notes.js';
+
+/** In milliseconds. A cell that once took longer is not run again without asking. */
+const LONG = 10_000;
+/** Such a cell runs a real library, which it may have to download: docs/lessons.md. */
+const REAL_LIBRARY = /\brunOrPlay\(/;
+
+const isCostly = (cell) => cell.isLive || cell.wasSlow || REAL_LIBRARY.test(cell.source);
+
+class Prerequisites {
+  /** What the current kernel has been sent: the `ledger` of cells, and the `imports`. */
+  sent = null;
+  /** Requests are sent in order, although one may have to wait for a dialog. */
+  turn = Promise.resolve();
+  /** Increases whenever the requests that still wait are to be dropped. */
+  generation = 0;
+  lastReplyAt = 0;
+
+  /** `execute` is JupyterLab's own CodeCell.execute. */
+  constructor(panel, course, execute, ui) {
+    Object.assign(this, { panel, course, execute, notes: new RunNotes(panel.content, ui) });
+    const forget = () => { this.sent = null; };
+    panel.sessionContext.kernelChanged.connect(forget);
+    panel.sessionContext.statusChanged.connect((_, status) => /restarting|dead/.test(status) && forget());
+  }
+
+  /** Promises the kernel's reply, as CodeCell.execute does. */
+  async run(widget, metadata) {
+    const { generation } = this;
+    widget.model.executionState = 'running';
+    const sending = this.turn.then(() => this.sendWithNeeds(widget, metadata, generation));
+    this.turn = sending.catch(() => {});
+    return (await sending).reply;
+  }
+
+  /** Promises `{ reply }`, so that the next request need not wait for the reply itself. */
+  async sendWithNeeds(widget, metadata, generation) {
+    const { content, sessionContext } = this.panel;
+    const [planner, built] = await Promise.all([loadPlanner(), this.course.built(this.panel), sessionContext.ready]);
+    if (generation !== this.generation || widget.isDisposed) throw canceled(widget);
+    widget.model.executionState = 'idle';
+    this.notes.remove(widget);
+    if (!planner || !sessionContext.session?.kernel || !widget.model.sharedModel.getSource().trim()) {
+      return { reply: this.execute(widget, sessionContext, metadata) };
+    }
+    const cells = cellsOf(content), target = cells.find((one) => one.widget === widget);
+    this.plan(planner, cells);
+    const missing = await this.agreed(target, this.sent.ledger.missing(target, this.analysis));
+    this.plan(planner, cells); // the kernel may have died during the dialog
+    const originals = originalsOf(cells, built.cells), replies = [];
+    for (const cell of cells.slice(0, cells.indexOf(target))) {
+      if (missing.includes(cell)) replies.push(this.send(cell, {}, originals.get(cell)?.isAnswer && !cell.widget.model.outputs.length));
+      else this.sendImports(cell);
+    }
+    if (missing.length) this.notes.tell(widget, missing, replies, () => this.runAlone(target));
+    return { reply: this.send(target, metadata, false) };
+  }
+
+  plan({ analyze, Ledger, parse }, cells) {
+    const known = [...this.analysis ?? []], isKnown = (cell, at) => known[at]?.[0] === cell && known[at][1].source === cell.source;
+    if (!cells.every(isKnown)) this.analysis = analyze(cells);
+    for (const cell of cells) cell.parsed = parse(cell.source);
+    this.sent ??= { ledger: new Ledger(), imports: new Set() };
+  }
+
+  /** Promises those of the `missing` cells that the learner wants to run. */
+  async agreed(target, missing) {
+    const { skipsNeeds } = target;
+    target.skipsNeeds = false;
+    if (skipsNeeds) return [];
+    const choice = missing.some(isCostly) ? await this.notes.ask(missing.filter(isCostly)) : 'all';
+    if (choice) return choice === 'all' ? missing : [];
+    this.generation++;
+    throw canceled(target.widget);
+  }
+
+  /** The planner errs on the safe side, so a cell may work although one that it seems to need has failed. */
+  runAlone(target) {
+    target.skipsNeeds = true;
+    this.run(target.widget, {}).catch(console.warn);
+  }
+
+  /** A cell that answers a prediction `isQuiet`, since the learner has not asked to see it. */
+  send(cell, metadata, isQuiet) {
+    const { sent } = this, sentAt = performance.now();
+    sent.ledger.begin(cell, this.analysis)();
+    const run = sent.ledger.runs.get(cell);
+    const reply = isQuiet ? this.request(cell.source, true, { cellId: cell.widget.model.id })
+      : this.execute(cell.widget, this.panel.sessionContext, metadata);
+    this.noteImports(cell, reply);
+    statusOf(reply).then((status) => {
+      const hasRun = status === 'ok' || status === 'error' && cell.mayFail;
+      if (!hasRun && sent.ledger.runs.get(cell) === run) sent.ledger.runs.delete(cell);
+      if (status !== 'aborted' && !cell.isSetup) cell.wasSlow = performance.now() - Math.max(sentAt, this.lastReplyAt) > LONG;
+      this.lastReplyAt = performance.now();
+    });
+    return reply;
+  }
+
+  /** The planner does not follow imports, so a cell gets all that are above it. */
+  sendImports(cell) {
+    const { imports } = cell.parsed;
+    if (imports.some((line) => !this.sent.imports.has(line))) this.noteImports(cell, this.request(imports.join('\n'), false));
+  }
+
+  async noteImports(cell, reply) {
+    const { imports } = this.sent, added = cell.parsed.imports.filter((line) => !imports.has(line));
+    for (const line of added) imports.add(line);
+    if (await statusOf(reply) !== 'ok') for (const line of added) imports.delete(line);
+  }
+
+  /** Shows no output: https://jupyter-client.readthedocs.io/en/stable/messaging.html#execute */
+  request(code, stopsOnError, metadata) {
+    return this.panel.sessionContext.session.kernel.requestExecute({ code, stop_on_error: stopsOnError }, true, metadata).done;
+  }
+}
+
+/** JupyterLab ignores an error that begins with this word: runCell in @jupyterlab/notebook. */
+function canceled(widget) {
+  if (!widget.isDisposed) widget.model.executionState = 'idle';
+  return new Error('Canceled by the learner');
+}
+
+/**
+ * Every way to run a cell ends in CodeCell.execute. The official hook, INotebookCellExecutor, can have only one provider, so it would
+ * take over all notebooks of a hub, and clash with jupyter-collaboration.
+ */
+export function runPrerequisites(tracker, course, CodeCell, ui) {
+  const { execute } = CodeCell, all = new WeakMap();
+  CodeCell.execute = (widget, sessionContext, metadata) => {
+    const panel = tracker.find((one) => one.content.widgets.includes(widget));
+    if (!course.lessonIn(panel)) return execute(widget, sessionContext, metadata);
+    if (!all.has(panel)) all.set(panel, new Prerequisites(panel, course, execute, ui));
+    return all.get(panel).run(widget, metadata);
+  };
+}

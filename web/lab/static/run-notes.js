@@ -1,0 +1,71 @@
+// Tells the learner which other cells run before theirs. A note is not an output, so it is never saved.
+import { goTo } from './anchors.js';
+import { element } from './element.js';
+
+/** In characters. */
+const LONGEST_LABEL = 32;
+const MOST_LINKS = 6;
+const ERROR = '[data-mime-type$="stderr"], [data-mime-type$="error"]';
+/** In a cell's layout: after its header and its input. */
+const BELOW_INPUT = 2;
+
+/** Promises "ok", "error" or "aborted". A restart or a second run cancels the wait for a reply. */
+export const statusOf = (reply) => reply.then((message) => message?.content.status ?? 'aborted', () => 'aborted');
+
+function labelOf({ isSetup, source, parsed }) {
+  if (isSetup) return 'the imports';
+  const label = parsed.snippets.findLast((one) => one.isType)?.declares[0] ?? parsed.names[0] ?? source.trim().split('\n')[0];
+  return label.length > LONGEST_LABEL ? `${label.slice(0, LONGEST_LABEL)}…` : label;
+}
+
+export class RunNotes {
+  notes = new WeakMap();
+
+  /** `ui` has Dialog and Widget. */
+  constructor(notebook, ui) {
+    Object.assign(this, { notebook, ui });
+  }
+
+  remove(widget) { this.notes.get(widget)?.dispose(); }
+
+  linkTo(cell) {
+    const { id } = cell.widget.model;
+    return element('button', { title: 'Go to this cell', onclick: () => goTo(this.notebook, id, ERROR) }, labelOf(cell));
+  }
+
+  /** `replies` are those to the `cells`. */
+  async tell(widget, cells, replies, runAnyway) {
+    const links = cells.map((cell) => this.linkTo(cell)), others = cells.length - MOST_LINKS;
+    const list = [...links.slice(-MOST_LINKS).flatMap((link, at) => [at ? ', ' : '', link]), others > 0 ? ` and ${others} more.` : '.'];
+    const node = element('div', { className: 'distsys-note', role: 'status' }, 'First running what this cell needs: ', ...list);
+    node.dataset.lmSuppressShortcuts = 'true'; // or Enter on a button would open the cell's editor
+    const note = new this.ui.Widget({ node });
+    for (const cell of cells) this.remove(cell.widget);
+    this.notes.set(widget, note);
+    widget.ready.then(() => note.isDisposed || widget.layout.insertWidget(BELOW_INPUT, note));
+
+    const statuses = await Promise.all(replies.map(statusOf));
+    const failed = links.find((_, at) => statuses[at] === 'error' && !cells[at].mayFail);
+    if (failed) {
+      note.addClass('distsys-failed');
+      node.replaceChildren('This cell did not run. It needs the cell with ', failed, ', which ended with an error. ',
+        element('button', { onclick: runAnyway }, 'Run this cell anyway'));
+    } else if (statuses.includes('aborted')) {
+      note.dispose();
+    } else {
+      node.firstChild.textContent = 'First ran what this cell needs: ';
+    }
+  }
+
+  /** Promises "all" or "only"; undefined if the learner cancels. */
+  async ask(costly) {
+    const { Dialog } = this.ui, reasonFor = (cell) => cell.wasSlow ? 'took long last time' : 'uses a real system or real time';
+    const { button } = await new Dialog({
+      title: 'Run earlier cells first?',
+      body: `This cell needs ${costly.map((cell) => `the cell with “${labelOf(cell)}”, which ${reasonFor(cell)}`).join(', and ')}.`,
+      buttons: [Dialog.cancelButton(), Dialog.cancelButton({ label: 'Run only this cell', actions: ['only'] }),
+        Dialog.okButton({ label: 'Run them first', actions: ['all'] })],
+    }).launch();
+    return button.actions[0];
+  }
+}
