@@ -2,7 +2,7 @@
 import { parse } from './snippets.js';
 
 export class Ledger {
-  /** By cell, its last successful run: its `source`, and by name the runs that were its `inputs`. */
+  /** By cell, its last successful run: its `source`, and by name the runs that were its `inputs` and made their `declarations`. */
   runs = new Map();
   /** By name, the last cell that has declared it, and the last that has declared or changed it. */
   declarers = new Map();
@@ -12,10 +12,11 @@ export class Ledger {
   begin(cell, analysis) {
     const { source, reads, writes } = analysis.get(cell);
     const inputs = new Map([...reads].map(([name, writer]) => [name, this.runs.get(writer)]));
+    const declarations = new Map([...reads.keys()].map(name => [name, this.runs.get(this.declarers.get(name))]));
     this.runs.delete(cell);
     for (const name of writes) this.writers.set(name, cell);
     for (const name of parse(source).names) this.declarers.set(name, cell);
-    return () => this.runs.set(cell, { source, inputs });
+    return () => this.runs.set(cell, { source, inputs, declarations });
   }
 
   forget(name) {
@@ -38,19 +39,21 @@ export class Ledger {
   }
 
   /**
-   * As `due`, but for a notebook, where a variable keeps what cells have done to it. So a cell is missing only if it has not run as it
-   * now reads, or if another cell has replaced a declaration that is needed.
+   * As `due`, but for a notebook, where a variable keeps what cells have done to it, and no change may be repeated unasked. So a cell is
+   * missing only if it has not run as it now reads, if what it uses is declared anew, or if its own declaration has been replaced.
    */
   missing(target, analysis) {
-    const { plan } = analysis.get(target), missing = new Set(plan.filter(cell => cell === target || !this.hasRun(cell, analysis)));
+    const { plan } = analysis.get(target);
+    const missing = new Set(plan.filter(cell => cell === target || this.runs.get(cell)?.source !== analysis.get(cell).source));
     for (let known = 0; known < missing.size;) {
       known = missing.size;
       const actual = new Map(this.declarers), expected = new Map();
       for (const cell of plan) {
-        const { reads, plan: needs } = analysis.get(cell), { names } = parse(cell.source);
-        if (needs.some(one => missing.has(one))) {
+        const { reads, source } = analysis.get(cell), { names } = parse(source), used = [...expected].filter(([name]) => reads.has(name));
+        const isNew = ([name, declarer]) => missing.has(declarer) || this.runs.get(cell).declarations.get(name) !== this.runs.get(declarer);
+        if (missing.has(cell) || used.some(isNew)) {
           missing.add(cell);
-          for (const [name, declarer] of expected) if (reads.has(name) && actual.get(name) !== declarer) missing.add(declarer);
+          for (const [name, declarer] of used) if (actual.get(name) !== declarer) missing.add(declarer);
           for (const name of names) actual.set(name, cell);
         }
         for (const name of names) expected.set(name, cell);

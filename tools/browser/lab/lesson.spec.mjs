@@ -41,7 +41,7 @@ test('a lesson opens with its pictures and its route, without a kernel', async (
   const race = cellWith(page, 'var race').locator('.distsys-preview');
   await expect(race).toBeAttached();
   await expect(cellWith(page, 'where a thousand runs end').locator('.distsys-preview'), 'an answer').toHaveCount(0);
-  await write(cellWith(page, 'class CounterStore'), 'class CounterStore {}');
+  await write(cellWith(page, 'class CounterStore'), 'class Renamed {}');
   await expect(race, 'it depends on the edited cell').toHaveCount(0);
   await expect(notebookCell(page, 2).locator('.distsys-preview')).toBeAttached();
   expect((await lab.save(PATH)).cells.flatMap((cell) => cell.outputs ?? [])).toHaveLength(1);
@@ -81,7 +81,7 @@ test('a cell gets the cells that it needs, as they now read', async ({ page, lab
     await expect(note).toHaveText('First ran what this cell needs: MyCount.');
     await write(answer, returning('"4"'));
     await run(check);
-    await expect(note).toContainText('This cell did not run');
+    await expect(note).toContainText(/This cell did not run.*line 1/s);
     await note.getByRole('button', { name: 'MyCount' }).click();
     await expectSeen(answer.locator('.jp-OutputArea-output'));
     await write(answer, returning('4'));

@@ -6,18 +6,19 @@ from typing import Any
 
 from .copies import pieces_of
 from .notebooks import Cell, text
-from .predictions import PREDICT, answer_span
+from .predictions import PREDICT, REVEAL, answer_span
 
 # What these show is about the learner, or needs a kernel to be of any use.
 PERSONAL = re.compile(r"\b(?:grade|submit|answers|questions|predict|reveal|progress|review|lesson|incident|SelfTest\.run|room\.\w+)\(")
 
 
 def answering(cells: Sequence[Cell]) -> set[int]:
-    """The positions of the cells that answer a prediction. The site folds the same ones."""
+    """The positions of the cells that answer a prediction: those that the site folds, and any experiment just above a reveal."""
     numbered = [(number, piece) for number, cell in enumerate(cells) for piece in pieces_of(cell)]
     pieces = [piece for _, piece in numbered]
     first = next((at for at, piece in enumerate(pieces) if PREDICT.search(text(piece))), len(pieces))
-    return {numbered[at][0] for start in range(first + 1, len(pieces)) for at in answer_span(pieces, start)}
+    folded = {numbered[at][0] for start in range(first + 1, len(pieces)) for at in answer_span(pieces, start)}
+    return folded | {at for at, below in enumerate(cells[1:]) if REVEAL.search(text(below)) and not PREDICT.search(text(cells[at]))}
 
 
 def previews(cells: Sequence[Cell]) -> Iterator[dict[str, Any]]:

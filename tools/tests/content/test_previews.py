@@ -19,9 +19,9 @@ class Previews(unittest.TestCase):
         self.assertEqual([one["source"] for one in previews(cells) if one["outputs"]], ["before()", "after()"])
         self.assertEqual([one["source"] for one in previews(cells) if one["isAnswer"]], ["experiment()", "reveal(q, a)"])
 
-    def test_every_lesson_has_some_and_none_states_an_answer(self):
+    def test_only_incidents_lack_them_and_none_states_an_answer(self):
         for file in contents.notebooks():
             outputs = [output for one in previews(json.loads(file.read_bytes())["cells"]) for output in one["outputs"]]
-            self.assertTrue(outputs, file.name)
+            self.assertEqual(bool(outputs), "incident" not in file.parent.name, f"{file.name}: an outage depends on the learner")
             self.assertFalse(any("The answer: " in "".join(output.get("text") or output.get("data", {}).get("text/plain", ""))
                                  for output in outputs), file.name)

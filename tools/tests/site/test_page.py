@@ -102,6 +102,8 @@ class Needs(unittest.TestCase):
         sources = ["var xs = new ArrayList<Integer>();", "int n = 1;", "xs.add(n);", "int n = 2;", "xs.add(n);"]
         self.assertEqual(in_planner("missing", [[sources, clicks] for clicks in ([2, 2], [0, 1, 2, 3, 4], [4, 2])]),
                          [[[0, 1], []], [[]] * 5, [[0, 1, 2, 3], [1]]])
+        looks = [sources[0], "xs.size()", "xs.add(2);", "xs"]
+        self.assertEqual(in_planner("missing", [[looks, [0, 1, 2, 1, 3]]]), [[[]] * 5], "a second look repeats no change")
 
     def test_in_jupyterlab_a_cell_sees_the_declarations_above_it_after_any_runs_and_edits(self):
         for seed, clicks in enumerate(in_planner("notebookSession", [[seed] for seed in range(50)])):

@@ -57,7 +57,7 @@ class CoursePanel {
     const { next, where } = this.standing;
     if (!next) return element('p', {}, '✓ You have finished this route.');
     return element('button', { className: 'distsys-continue', onclick: () => this.continue() },
-      element('b', {}, where ? 'Continue' : 'Start'), ' ', titleOf(next)[0]);
+      element('b', {}, where ? 'Continue' : 'Your first stop'), ' ', titleOf(next)[0]);
   }
 
   list(lessons) {

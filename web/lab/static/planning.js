@@ -7,15 +7,19 @@ const entries = new WeakMap();
 export const loadPlanner = () => loading ??= Promise.all([import('./needs.js'), import('./ledger.js'), import('./snippets.js')])
   .then((modules) => Object.assign({}, ...modules), () => null);
 
-/** The code cells as they now read. The planner tells cells apart by identity, so a cell's `widget` always has the same object. */
-export const cellsOf = (notebook) => notebook.widgets.filter(({ model }) => model?.type === 'code').map((widget) => {
-  if (!entries.has(widget)) entries.set(widget, { widget });
-  const tags = [widget.model.getMetadata('tags')].flat();
-  return Object.assign(entries.get(widget), {
-    source: widget.model.sharedModel.getSource(),
-    isSetup: tags.includes('setup'), isLive: tags.includes('live'), mayFail: tags.includes('raises-exception'),
+/** The code cells as they now read. The planner goes by identity, so a cell keeps its object if it is moved or shown in a second view. */
+export function cellsOf({ model, widgets }) {
+  if (!entries.has(model)) entries.set(model, new Map());
+  const byId = entries.get(model);
+  return widgets.filter((widget) => widget.model?.type === 'code').map((widget) => {
+    const { id, sharedModel } = widget.model, tags = [widget.model.getMetadata('tags')].flat();
+    if (!byId.has(id)) byId.set(id, {});
+    return Object.assign(byId.get(id), {
+      widget, source: sharedModel.getSource(),
+      isSetup: tags.includes('setup'), isLive: tags.includes('live'), mayFail: tags.includes('raises-exception'),
+    });
   });
-});
+}
 
 /** By cell, the one of the `built` lesson's cells that has the same code, if any. Equal cells are matched in order. */
 export function originalsOf(cells, built) {

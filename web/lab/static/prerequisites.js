@@ -8,11 +8,12 @@ const LONG = 10_000;
 /** Such a cell runs a real library, which it may have to download: docs/lessons.md. */
 const REAL_LIBRARY = /\brunOrPlay\(/;
 
+/** By session, which all views of a notebook share: the `ledger` of the cells that its kernel has been sent, and the `imports`. */
+const sentTo = new WeakMap();
+
 const isCostly = (cell) => cell.isLive || cell.wasSlow || REAL_LIBRARY.test(cell.source);
 
 class Prerequisites {
-  /** What the current kernel has been sent: the `ledger` of cells, and the `imports`. */
-  sent = null;
   /** Requests are sent in order, although one may have to wait for a dialog. */
   turn = Promise.resolve();
   /** Increases whenever the requests that still wait are to be dropped. */
@@ -22,10 +23,12 @@ class Prerequisites {
   /** `execute` is JupyterLab's own CodeCell.execute. */
   constructor(panel, course, execute, ui) {
     Object.assign(this, { panel, course, execute, notes: new RunNotes(panel.content, ui) });
-    const forget = () => { this.sent = null; };
+    const forget = () => sentTo.delete(panel.sessionContext);
     panel.sessionContext.kernelChanged.connect(forget);
     panel.sessionContext.statusChanged.connect((_, status) => /restarting|dead/.test(status) && forget());
   }
+
+  get sent() { return sentTo.get(this.panel.sessionContext); }
 
   /** Promises the kernel's reply, as CodeCell.execute does. */
   async run(widget, metadata) {
@@ -49,7 +52,6 @@ class Prerequisites {
     const cells = cellsOf(content), target = cells.find((one) => one.widget === widget);
     this.plan(planner, cells);
     const missing = await this.agreed(target, this.sent.ledger.missing(target, this.analysis));
-    this.plan(planner, cells); // the kernel may have died during the dialog
     const originals = originalsOf(cells, built.cells), replies = [];
     for (const cell of cells.slice(0, cells.indexOf(target))) {
       if (missing.includes(cell)) replies.push(this.send(cell, {}, originals.get(cell)?.isAnswer && !cell.widget.model.outputs.length));
@@ -63,7 +65,7 @@ class Prerequisites {
     const known = [...this.analysis ?? []], isKnown = (cell, at) => known[at]?.[0] === cell && known[at][1].source === cell.source;
     if (!cells.every(isKnown)) this.analysis = analyze(cells);
     for (const cell of cells) cell.parsed = parse(cell.source);
-    this.sent ??= { ledger: new Ledger(), imports: new Set() };
+    if (!this.sent) sentTo.set(this.panel.sessionContext, { ledger: new Ledger(), imports: new Set() });
   }
 
   /** Promises those of the `missing` cells that the learner wants to run. */
@@ -72,7 +74,7 @@ class Prerequisites {
     target.skipsNeeds = false;
     if (skipsNeeds) return [];
     const choice = missing.some(isCostly) ? await this.notes.ask(missing.filter(isCostly)) : 'all';
-    if (choice) return choice === 'all' ? missing : [];
+    if (choice && this.sent) return choice === 'all' ? missing : []; // the kernel may have died during the dialog
     this.generation++;
     throw canceled(target.widget);
   }

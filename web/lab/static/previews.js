@@ -22,7 +22,11 @@ class Previews {
     const planner = isAsBuilt(cellsOf(this.panel.content)) ? null : await loadPlanner();
     if (this.panel.isDisposed) return new Map();
     const cells = cellsOf(this.panel.content), originals = originalsOf(cells, this.built), analysis = planner?.analyze(cells);
-    const isUnchanged = (cell, at) => (analysis?.get(cell).plan ?? cells.slice(0, at + 1)).every((one) => originals.get(one));
+    const present = new Set(originals.values());
+    this.builtAnalysis ??= planner?.analyze(this.built);
+    const isUnchanged = (cell, at) => !planner ? cells.slice(0, at + 1).every((one, index) => one.source === this.built[index]?.source)
+      : analysis.get(cell).plan.every((one) => originals.get(one))
+        && this.builtAnalysis.get(originals.get(cell)).plan.every((one) => present.has(one));
     return new Map(cells.filter(isUnchanged).map((cell) => [cell.widget, originals.get(cell).outputs])
       .filter(([widget, outputs]) => outputs.length && !hasResult(widget)));
   }

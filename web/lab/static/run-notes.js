@@ -45,11 +45,12 @@ export class RunNotes {
     widget.ready.then(() => note.isDisposed || widget.layout.insertWidget(BELOW_INPUT, note));
 
     const statuses = await Promise.all(replies.map(statusOf));
-    const failed = links.find((_, at) => statuses[at] === 'error' && !cells[at].mayFail);
-    if (failed) {
+    const failed = cells.findIndex((cell, at) => statuses[at] === 'error' && !cell.mayFail);
+    if (failed >= 0) {
+      const { evalue } = (await replies[failed]).content; // a cell that ran quietly does not show it
       note.addClass('distsys-failed');
-      node.replaceChildren('This cell did not run. It needs the cell with ', failed, ', which ended with an error. ',
-        element('button', { onclick: runAnyway }, 'Run this cell anyway'));
+      node.replaceChildren('This cell did not run. It needs the cell with ', links[failed], ', which ended with an error. ',
+        element('button', { onclick: runAnyway }, 'Run this cell anyway'), element('pre', {}, evalue));
     } else if (statuses.includes('aborted')) {
       note.dispose();
     } else {

@@ -57,7 +57,7 @@ final class JdkMethods {
     private static String ofCollection(String method) {
         return switch (method) {
             case "addAll" -> "Adds every element of the given collection, and returns whether this one changed.";
-            case "removeAll" -> "Removes every element that is also in the given collection.";
+            case "removeAll" -> "Removes every element that the given collection contains.";
             case "removeIf" -> "Removes every element that passes the test.";
             case "contains" -> "Says whether the collection has this element.";
             case "containsAll" -> "Says whether this collection has every element of the given one.";
