@@ -82,6 +82,7 @@ test('a cell gets the cells that it needs, as they now read', async ({ page, lab
     await write(answer, returning('"4"'));
     await run(check);
     await expect(note).toContainText(/This cell did not run.*line 1/s);
+    await expect(page.locator('.jp-InputPrompt', { hasText: '*' })).toHaveCount(0);
     await note.getByRole('button', { name: 'MyCount' }).click();
     await expectSeen(answer.locator('.jp-OutputArea-output'));
     await write(answer, returning('4'));

@@ -8,6 +8,7 @@ from .copies import pieces_of
 from .notebooks import Cell, text
 from .predictions import PREDICT, REVEAL, answer_span
 
+SECTION = re.compile(r"^## ", re.M)
 # What these show is about the learner, or needs a kernel to be of any use.
 PERSONAL = re.compile(r"\b(?:grade|submit|answers|questions|predict|reveal|progress|review|lesson|incident|SelfTest\.run|room\.\w+)\(")
 
@@ -24,7 +25,12 @@ def answering(cells: Sequence[Cell]) -> set[int]:
 def previews(cells: Sequence[Cell]) -> Iterator[dict[str, Any]]:
     """One for each code cell, so that the extension can also tell which cells the learner has changed."""
     answers = answering(cells)
+    is_asking = False  # what follows a question in its own section leads up to the answer
     for at, cell in enumerate(cells):
-        if cell["cell_type"] == "code":
-            is_withheld = at in answers or PERSONAL.search(text(cell))
-            yield {"source": text(cell), "isAnswer": at in answers, "outputs": [] if is_withheld else cell["outputs"]}
+        source = text(cell)
+        if cell["cell_type"] != "code":
+            is_asking = is_asking and not SECTION.search(source)
+            continue
+        is_answer = is_asking or at in answers
+        yield {"source": source, "isAnswer": is_answer, "outputs": [] if is_answer or PERSONAL.search(source) else cell["outputs"]}
+        is_asking = bool(PREDICT.search(source) or is_asking and not REVEAL.search(source))

@@ -13,8 +13,8 @@ def code(source):
 
 class Previews(unittest.TestCase):
     def test_a_guess_its_answer_and_a_check_have_none(self):
-        marked = {"cell_type": "markdown", "source": "Let's see. <!-- reveal -->", "metadata": {}}
-        cells = [code("before()"), code('predict(q, "", "a", "b")'), marked, code("experiment()"), code("reveal(q, a)"),
+        prose = {"cell_type": "markdown", "source": "Let's see.", "metadata": {}}
+        cells = [code("before()"), code('predict(q, "", "a", "b")'), prose, code("experiment()"), prose, code("reveal(q, a)"),
                  code("after()"), code('grade("00-x", X.class)')]
         self.assertEqual([one["source"] for one in previews(cells) if one["outputs"]], ["before()", "after()"])
         self.assertEqual([one["source"] for one in previews(cells) if one["isAnswer"]], ["experiment()", "reveal(q, a)"])

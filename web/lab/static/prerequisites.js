@@ -7,6 +7,8 @@ import { RunNotes, statusOf } from './run-notes.js';
 const LONG = 10_000;
 /** Such a cell runs a real library, which it may have to download: docs/lessons.md. */
 const REAL_LIBRARY = /\brunOrPlay\(/;
+/** No cell needs a check, although the planner assumes so if it cannot parse the class. */
+const CHECK = /^\s*(?:grade|submit)\([^;]*\);?\s*$/;
 
 /** By session, which all views of a notebook share: the `ledger` of the cells that its kernel has been sent, and the `imports`. */
 const sentTo = new WeakMap();
@@ -51,7 +53,7 @@ class Prerequisites {
     }
     const cells = cellsOf(content), target = cells.find((one) => one.widget === widget);
     this.plan(planner, cells);
-    const missing = await this.agreed(target, this.sent.ledger.missing(target, this.analysis));
+    const missing = await this.agreed(target, this.sent.ledger.missing(target, this.analysis).filter(({ source }) => !CHECK.test(source)));
     const originals = originalsOf(cells, built.cells), replies = [];
     for (const cell of cells.slice(0, cells.indexOf(target))) {
       if (missing.includes(cell)) replies.push(this.send(cell, {}, originals.get(cell)?.isAnswer && !cell.widget.model.outputs.length));
@@ -92,8 +94,11 @@ class Prerequisites {
     const run = sent.ledger.runs.get(cell);
     const reply = isQuiet ? this.request(cell.source, true, { cellId: cell.widget.model.id })
       : this.execute(cell.widget, this.panel.sessionContext, metadata);
+    cell.lastReply = reply;
     this.noteImports(cell, reply);
     statusOf(reply).then((status) => {
+      // JupyterLab clears the [*] only of those dropped cells that it has sent itself.
+      if (cell.lastReply === reply && !cell.widget.isDisposed) cell.widget.model.executionState = 'idle';
       const hasRun = status === 'ok' || status === 'error' && cell.mayFail;
       if (!hasRun && sent.ledger.runs.get(cell) === run) sent.ledger.runs.delete(cell);
       if (status !== 'aborted' && !cell.isSetup) cell.wasSlow = performance.now() - Math.max(sentAt, this.lastReplyAt) > LONG;

@@ -5,6 +5,8 @@ import { element } from './element.js';
 /** In characters. */
 const LONGEST_LABEL = 32;
 const MOST_LINKS = 6;
+/** It goes by indentation, which is right even if a brace is missing. */
+const OUTER_TYPE = /^(?:\w+ )*(?:class|record|interface|enum) (\w+)/gm;
 const ERROR = '[data-mime-type$="stderr"], [data-mime-type$="error"]';
 /** In a cell's layout: after its header and its input. */
 const BELOW_INPUT = 2;
@@ -14,7 +16,7 @@ export const statusOf = (reply) => reply.then((message) => message?.content.stat
 
 function labelOf({ isSetup, source, parsed }) {
   if (isSetup) return 'the imports';
-  const label = parsed.snippets.findLast((one) => one.isType)?.declares[0] ?? parsed.names[0] ?? source.trim().split('\n')[0];
+  const label = [...source.matchAll(OUTER_TYPE)].at(-1)?.[1] ?? parsed.names[0] ?? source.trim().split('\n')[0];
   return label.length > LONGEST_LABEL ? `${label.slice(0, LONGEST_LABEL)}…` : label;
 }
 
@@ -49,7 +51,7 @@ export class RunNotes {
     if (failed >= 0) {
       const { evalue } = (await replies[failed]).content; // a cell that ran quietly does not show it
       note.addClass('distsys-failed');
-      node.replaceChildren('This cell did not run. It needs the cell with ', links[failed], ', which ended with an error. ',
+      node.replaceChildren('This cell did not run. It needs the cell with ', links[failed], ', which did not finish. ',
         element('button', { onclick: runAnyway }, 'Run this cell anyway'), element('pre', {}, evalue));
     } else if (statuses.includes('aborted')) {
       note.dispose();
