@@ -85,6 +85,8 @@ test('a cell gets the cells that it needs, as they now read', async ({ page, lab
     await expect(page.locator('.jp-InputPrompt', { hasText: '*' })).toHaveCount(0);
     await note.getByRole('button', { name: 'MyCount' }).click();
     await expectSeen(answer.locator('.jp-OutputArea-output'));
+    await note.getByRole('button', { name: 'Run this cell anyway' }).press('Enter');
+    await expect(check.locator('.jp-OutputArea')).toContainText('MyCount');
     await write(answer, returning('4'));
   });
 

@@ -8,9 +8,12 @@ const LONG = 10_000;
 /** Such a cell runs a real library, which it may have to download: docs/lessons.md. */
 const REAL_LIBRARY = /\brunOrPlay\(/;
 /** No cell needs a check, although the planner assumes so if it cannot parse the class. */
-const CHECK = /^\s*(?:grade|submit)\([^;]*\);?\s*$/;
+const CHECK = /^\s*(?:grade|submit)\([^;]*\);?\s*(?:\/\/.*\s*)?$/;
 
-/** By session, which all views of a notebook share: the `ledger` of the cells that its kernel has been sent, and the `imports`. */
+/**
+ * By session, which all views of a notebook share: the `ledger` of the cells that its kernel has been sent, their `imports`, and the
+ * failed cells that the learner has `skipped`, each with its source at that time.
+ */
 const sentTo = new WeakMap();
 
 const isCostly = (cell) => cell.isLive || cell.wasSlow || REAL_LIBRARY.test(cell.source);
@@ -53,13 +56,13 @@ class Prerequisites {
     }
     const cells = cellsOf(content), target = cells.find((one) => one.widget === widget);
     this.plan(planner, cells);
-    const missing = await this.agreed(target, this.sent.ledger.missing(target, this.analysis).filter(({ source }) => !CHECK.test(source)));
+    const missing = await this.agreed(target, this.sent.ledger.missing(target, this.analysis));
     const originals = originalsOf(cells, built.cells), replies = [];
     for (const cell of cells.slice(0, cells.indexOf(target))) {
       if (missing.includes(cell)) replies.push(this.send(cell, {}, originals.get(cell)?.isAnswer && !cell.widget.model.outputs.length));
       else this.sendImports(cell);
     }
-    if (missing.length) this.notes.tell(widget, missing, replies, () => this.runAlone(target));
+    if (missing.length) this.notes.tell(widget, missing, replies, (failed) => this.runWithout(failed, target));
     return { reply: this.send(target, metadata, false) };
   }
 
@@ -67,14 +70,12 @@ class Prerequisites {
     const known = [...this.analysis ?? []], isKnown = (cell, at) => known[at]?.[0] === cell && known[at][1].source === cell.source;
     if (!cells.every(isKnown)) this.analysis = analyze(cells);
     for (const cell of cells) cell.parsed = parse(cell.source);
-    if (!this.sent) sentTo.set(this.panel.sessionContext, { ledger: new Ledger(), imports: new Set() });
+    if (!this.sent) sentTo.set(this.panel.sessionContext, { ledger: new Ledger(), imports: new Set(), skipped: new Map() });
   }
 
-  /** Promises those of the `missing` cells that the learner wants to run. */
-  async agreed(target, missing) {
-    const { skipsNeeds } = target;
-    target.skipsNeeds = false;
-    if (skipsNeeds) return [];
+  /** Promises those of the `needed` cells that the learner wants to run. */
+  async agreed(target, needed) {
+    const missing = needed.filter((cell) => !CHECK.test(cell.source) && this.sent.skipped.get(cell) !== cell.source);
     const choice = missing.some(isCostly) ? await this.notes.ask(missing.filter(isCostly)) : 'all';
     if (choice && this.sent) return choice === 'all' ? missing : []; // the kernel may have died during the dialog
     this.generation++;
@@ -82,8 +83,8 @@ class Prerequisites {
   }
 
   /** The planner errs on the safe side, so a cell may work although one that it seems to need has failed. */
-  runAlone(target) {
-    target.skipsNeeds = true;
+  runWithout(failed, target) {
+    this.sent?.skipped.set(failed, failed.source);
     this.run(target.widget, {}).catch(console.warn);
   }
 

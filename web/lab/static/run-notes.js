@@ -51,8 +51,8 @@ export class RunNotes {
     if (failed >= 0) {
       const { evalue } = (await replies[failed]).content; // a cell that ran quietly does not show it
       note.addClass('distsys-failed');
-      node.replaceChildren('This cell did not run. It needs the cell with ', links[failed], ', which did not finish. ',
-        element('button', { onclick: runAnyway }, 'Run this cell anyway'), element('pre', {}, evalue));
+      node.replaceChildren('This cell did not run. It needs the cell with ', links[failed], ', which failed or was stopped. ',
+        element('button', { onclick: () => runAnyway(cells[failed]) }, 'Run this cell anyway'), element('pre', {}, evalue));
     } else if (statuses.includes('aborted')) {
       note.dispose();
     } else {
