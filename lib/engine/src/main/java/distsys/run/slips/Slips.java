@@ -33,10 +33,13 @@ public final class Slips {
         List<Problem> syntax = problems.stream().filter(SyntaxSlips::covers).toList();
         if (!syntax.isEmpty()) return SyntaxSlips.in(source, syntax).stream().limit(MOST).toList();
         try (var code = new TypedSnippet(shell, snippet)) {
+            var missing = new MissingTypes(shell, code);
+            List<Slip> supertypes = missing.supertypes(snippet, problems);
+            if (!supertypes.isEmpty()) return supertypes;
             var slips = new ArrayList<Slip>();
             for (Problem problem : problems.isEmpty() ? unresolved(shell, snippet, code) : problems) {
                 if (problem.code().startsWith("not.exhaustive") && !slips.isEmpty()) continue; // a faulty case covers nothing
-                Slip slip = problem.slip(source, advice(code, problem));
+                Slip slip = problem.slip(source, missing.isWaiting(code.treeOf(problem)) ? null : advice(code, problem));
                 // A misdeclared method is reported at its class too, and its own line is the more useful one.
                 if (slip.advice() != null && problem.code().contains("override")) slips.removeIf(s -> slip.advice().equals(s.advice()));
                 boolean isLineExplained = slips.stream().anyMatch(s -> s.line() == slip.line() && s.advice() != null);
