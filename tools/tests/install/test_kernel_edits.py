@@ -1,6 +1,14 @@
 """Cells that are edited, run again or run out of order: the kernel gives the right result, or says what is wrong."""
 
-from .test_kernel import KernelCase
+import os
+import unittest
+
+from course.install import jdk
+
+from ..depth import slow
+from .test_kernel import KernelCase, running
+
+repaired = unittest.skipUnless(jdk.find().tested, "the repairs of JShell are for JDK 25")
 
 
 class MissingClasses(KernelCase):
@@ -19,3 +27,41 @@ class MissingClasses(KernelCase):
 
     def test_a_constructor_reference_names_its_missing_class(self) -> None:
         self.assertIn("No cell that has run defines Skipped", "".join(self.cell("cluster(1, Skipped::new)").trace))
+
+
+@repaired
+class Wrappers(KernelCase):
+    def test_overloads_follow_a_class_that_they_use(self) -> None:
+        self.cell("class Dial { int v = 1; }")
+        self.cell("int dial(int n) { return new Dial().v; }\nint dial(String s) { return dial(s.length()); }")
+        self.cell('int dialBoth(Dial d) { return dial("a") + dial(1); }')
+        for value in (2, 3, 4):  # the fault depended on the order of a hash set
+            edit = self.cell(f"class Dial {{ int v = {value}; }}")
+            self.assertEqual((edit.error, edit.err, self.cell("dialBoth(null)").value), ("", "", str(2 * value)))
+
+    def test_an_edited_overload_leaves_no_copy_with_the_others(self) -> None:
+        self.cell("class Knob { int v = 1; } int knob(int n) { return new Knob().v; } int knob(String s) { return new Knob().v; }")
+        self.cell("class Knob { int v = 2; }")
+        self.assertEqual(self.cell('int knob(int n) { return 10; }\nknob(0) + knob("")').value, "12")
+
+
+@slow
+class WrappersWithoutShortcuts(Wrappers):
+    @classmethod
+    def setUpClass(cls) -> None:
+        cls.manager, cls.client = cls.enterClassContext(running(*jdk.batch_options(), variables=os.environ | {"DISTSYS_SHORTCUTS": "off"}))
+
+
+class ChangedRecords(KernelCase):
+    def test_the_lines_that_no_longer_fit_are_named(self) -> None:
+        self.cell("record Knock(int n) {}")
+        self.cell("""class Door extends Node<Object> { int got;
+            protected void start() { send(id(), new Knock(1)); }
+            protected void receive(NodeId f, Object m) { if (m instanceof Knock(int n)) got = n; } }""")
+        use = "cluster(1, Door::new).run().node(0).got"
+        for said in (self.cell("record Knock(int n, String why) {}").err, "\n".join(self.cell(use).trace)):
+            self.assertRegex(said, "(?s)Door no longer fits Knock.*In Door, line 2: .*In Door, line 3: ")
+            self.assertNotIn("== null", said)
+        self.assertEqual((self.cell("record Knock(int n) {}").err, self.cell(use).value), ("", "1"))
+        self.assertNotIn("no longer fits", self.cell("record Knock(Itn n) {}").err, "the mistake is in the record")
+        self.cell("record Knock(int n) {}")

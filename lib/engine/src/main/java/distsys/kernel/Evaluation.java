@@ -245,6 +245,7 @@ public final class Evaluation {
 
     private static void heard(SnippetEvent event) {
         Snippet snippet = event.snippet();
+        explain.heard(event);
         if (event.causeSnippet() == null) SOURCES.seen(snippet);
         SOURCES.compiled(jshell, snippet);
         if (snippet instanceof DeclarationSnippet changed && event.status().isActive()) Drafts.unresolved(changed.name(), "");
@@ -275,6 +276,7 @@ public final class Evaluation {
             if (status == Snippet.Status.RECOVERABLE_DEFINED || status == Snippet.Status.RECOVERABLE_NOT_DEFINED) {
                 String why = explain.missing(snippet);
                 if (why.startsWith("line ")) Drafts.unresolved(name, "In " + name + ", " + why.lines().findFirst().orElseThrow());
+                else why.lines().skip(1).findFirst().ifPresent(unfit -> Drafts.unresolved(name, unfit)); // below "no longer fits"
                 Notes.add("unresolved", name, why);
             }
         });

@@ -7,9 +7,11 @@ import distsys.run.CellSources;
 import distsys.run.slips.RunTimeSlips;
 import distsys.run.world.Frames;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -37,11 +39,22 @@ final class Explain {
     private final JShell jshell;
     private final CellSources sources;
     private final MadeWith made;
+    /** The declarations that compiled until something else changed, with the name of what changed. */
+    private final Map<DeclarationSnippet, String> broken = new LinkedHashMap<>();
 
     Explain(JShell jshell, CellSources sources, MadeWith made) {
         this.made = made;
         this.jshell = jshell;
         this.sources = sources;
+    }
+
+    /** Call for every event of JShell. */
+    void heard(SnippetEvent event) {
+        if (!(event.snippet() instanceof DeclarationSnippet declared) || declared.kind() == Snippet.Kind.VAR) return;
+        if (event.status() == Snippet.Status.VALID || !event.status().isActive()) broken.remove(declared);
+        else if (event.previousStatus() == Snippet.Status.VALID && event.causeSnippet() instanceof DeclarationSnippet cause) {
+            broken.put(declared, cause.name());
+        }
     }
 
     /** Whatever evaluating a cell threw, as the error to show. */
@@ -101,10 +114,18 @@ final class Explain {
         }
         EvalException root = exception.getCause() instanceof EvalException inner ? inner : exception;
         String said = root.getMessage() == null || root.getMessage().equals("null") ? "" : Names.plain(root.getMessage());
-        if (root.getExceptionClassName().startsWith("java.")) {
+        List<String> unfit = brokenInUse(); // a run survives its broken nodes, and only what reads it throws
+        lines.addAll(unfit);
+        if (unfit.isEmpty() && root.getExceptionClassName().startsWith("java.")) {
             lines.addAll(ifAvailable(() -> RunTimeSlips.advice(root.getExceptionClassName(), said).lines().map(s -> s + ".").toList()));
         }
         return new CellError(sentence, lines);
+    }
+
+    private List<String> brokenInUse() {
+        if (broken.isEmpty()) return List.of();
+        Set<String> used = made.usedBy(sources.current().source());
+        return broken.keySet().stream().filter(one -> used.contains(one.name())).flatMap(one -> missing(one).lines()).toList();
     }
 
     /** A tab that is offline may be unable to download the classes that explain slips. The error must be shown all the same. */
@@ -185,7 +206,7 @@ final class Explain {
     private CellError unresolvedIn(EvalException exception) {
         String sentence = jshell.snippets()
                 .filter(s -> s instanceof DeclarationSnippet d && jshell.status(s) == Snippet.Status.RECOVERABLE_DEFINED
-                        && jshell.unresolvedDependencies(d).findAny().isPresent())
+                        && (broken.containsKey(d) || jshell.unresolvedDependencies(d).findAny().isPresent()))
                 .map(s -> missing((DeclarationSnippet) s)).sorted().collect(Collectors.joining("\n"));
         return new CellError(sentence.isEmpty() ? "your code uses a name that is not defined (yet)" : sentence,
                 frames(exception.getStackTrace()));
@@ -194,12 +215,27 @@ final class Explain {
     /** Only a line of the running cell starts with "line", since the site's editor underlines those. */
     String missing(DeclarationSnippet snippet) {
         if (!sources.isCurrent(snippet.id())) {
+            String unfit = unfit(snippet);
+            if (!unfit.isEmpty()) return unfit;
             String known = Drafts.unresolved(snippet.name());
             return known.isEmpty() ? missingNames(snippet) : known;
         }
         List<String> lines = ifAvailable(() -> SlipText.of(jshell, sources, snippet,
                 message -> diagnosis(message) + "; check the spelling, declare it, or run the cell that defines it"));
         return lines.isEmpty() ? missingNames(snippet) : String.join("\n", lines);
+    }
+
+    /** The lines of an earlier cell that a change has broken; empty if there are none. */
+    private String unfit(DeclarationSnippet snippet) {
+        String name = snippet.name(), changed = broken.get(snippet);
+        // If what changed doesn't compile itself, the mistake is there.
+        if (jshell.snippets().noneMatch(s -> s instanceof DeclarationSnippet d && d.name().equals(changed)
+                && jshell.status(s).isDefined())) return "";
+        List<String> lines = ifAvailable(() -> SlipText.of(jshell, sources, snippet, Explain::diagnosis));
+        if (lines.isEmpty()) return "";
+        return name + (changed.equals(name) ? " no longer compiles" : " no longer fits " + changed)
+                + "; correct these lines, and run their cell again:\n" + lines.stream()
+                .map(line -> line.startsWith("line ") ? "In " + name + ", " + line : line).collect(Collectors.joining("\n"));
     }
 
     private String missingNames(DeclarationSnippet snippet) {

@@ -141,6 +141,11 @@ final class MadeWith {
         return parts(Set.of(name)).keySet();
     }
 
+    /** The same for a cell, also through the variables that it reads. */
+    Set<String> usedBy(String cell) {
+        return parts(names(CellSources.code(cell))).keySet();
+    }
+
     private void noteIfOutdated(String variable) {
         if (lost.containsKey(variable)) Notes.add("lost", variable, lost(variable));
         List<String> changed = variables.getOrDefault(variable, Map.of()).entrySet().stream()

@@ -6,6 +6,7 @@ import static java.lang.constant.ConstantDescs.CD_Object;
 import static java.lang.constant.ConstantDescs.CD_Set;
 import static java.lang.constant.ConstantDescs.CD_String;
 import static java.lang.constant.ConstantDescs.CD_boolean;
+import static java.lang.constant.ConstantDescs.CD_void;
 
 import distsys.kernel.speed.Shortcuts;
 import java.lang.classfile.CodeBuilder;
@@ -36,7 +37,11 @@ enum Shortcut {
     /** JShell indexes every class on its paths to complete package names, which a batch run never asks for. */
     NO_INDEX("MemoryFileManager",
             "getLocationAsPaths(JavaFileManager$Location)Iterable"
-                    + " calls StandardJavaFileManager.getLocationAsPaths(JavaFileManager$Location)Iterable");
+                    + " calls StandardJavaFileManager.getLocationAsPaths(JavaFileManager$Location)Iterable"),
+    /** A repair, so it stays on when the shortcuts are switched off. */
+    WRAPPERS("Unit",
+            "dependents()Stream calls SnippetMaps.getDependents(Snippet)List",
+            "setWrap(Collection,Collection)void starts");
 
     private static final ClassDesc SHORTCUTS = ClassDesc.of(Shortcuts.class.getName());
 
@@ -66,6 +71,11 @@ enum Shortcut {
                     () -> changed.accept("starts"));
             case "getLocationAsPaths" -> instead("getLocationAsPaths", changed, code -> code.pop2()
                     .invokestatic(CD_List, "of", MethodTypeDesc.of(CD_List), true));
+            case "setWrap" -> KernelHooks.first(code -> code.aload(0).aload(1).aload(2)
+                    .invokestatic(SHORTCUTS, "wrapping", MethodTypeDesc.of(CD_void, CD_Object, CD_Collection, CD_Collection)),
+                    () -> changed.accept("starts"));
+            case "dependents" -> instead("getDependents", changed, code -> code
+                    .invokestatic(SHORTCUTS, "dependents", MethodTypeDesc.of(CD_List, CD_Object, CD_Object)));
             default -> instead("smashingErrorDiagnostics", changed, code -> code
                     .invokestatic(SHORTCUTS, "failed", MethodTypeDesc.of(CD_boolean, CD_Object, CD_Object)));
         };

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import jdk.jshell.JShell;
 
-/** Rewrites JShell so that it takes our {@link Shortcuts}. They only save time, so a JDK that they don't fit runs without them. */
+/** Rewrites JShell so that it takes our {@link Shortcuts}. A JDK that they don't fit runs without them. */
 final class ShortcutHooks implements ClassFileTransformer {
 
     /** The release whose JShell the shortcuts were checked against. */
@@ -25,19 +25,20 @@ final class ShortcutHooks implements ClassFileTransformer {
 
     private ShortcutHooks() throws ClassNotFoundException {
         for (Shortcut shortcut : Shortcut.values()) {
+            if (shortcut != Shortcut.WRAPPERS && "off".equals(System.getenv("DISTSYS_SHORTCUTS"))) continue;
             if (shortcut != Shortcut.NO_INDEX || Boolean.getBoolean("distsys.batch")) wanted.put(Shortcuts.type(shortcut.target), shortcut);
         }
     }
 
     static void install(Instrumentation instrumentation) {
-        if (Runtime.version().feature() != JDK || "off".equals(System.getenv("DISTSYS_SHORTCUTS"))) return;
+        if (Runtime.version().feature() != JDK) return;
         Set<Module> ours = Set.of(Shortcuts.class.getModule());
         instrumentation.redefineModule(JShell.class.getModule(), ours, Map.of(), Map.of("jdk.jshell", ours), Set.of(), Map.of());
         try {
             var hooks = new ShortcutHooks();
             instrumentation.addTransformer(hooks, true);
             instrumentation.retransformClasses(hooks.wanted.keySet().toArray(Class<?>[]::new)); // all or none, says its Javadoc
-            System.setProperty(ACTIVE, hooks.applied.toString());
+            System.setProperty(ACTIVE, hooks.applied.stream().filter(one -> one != Shortcut.WRAPPERS).toList().toString());
             hooks.wanted.forEach((type, shortcut) -> {
                 if (!hooks.applied.contains(shortcut)) warn(type.getName() + " has changed");
             });
@@ -47,7 +48,7 @@ final class ShortcutHooks implements ClassFileTransformer {
     }
 
     private static void warn(String reason) {
-        System.err.println("Cells will compile more slowly, because a kernel shortcut doesn't fit this JDK: " + reason);
+        System.err.println("A kernel shortcut doesn't fit this JDK, so cells may be slower, or need a restart after an edit: " + reason);
     }
 
     /** Both null and an exception leave the class as it is: see {@link ClassFileTransformer}. */

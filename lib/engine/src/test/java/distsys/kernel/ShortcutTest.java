@@ -22,6 +22,8 @@ class ShortcutTest {
         "COMPILE_FIRST, lambda$compileAndLoad, lambda$somewhereOther",
         "FEWER_IMPORTS, wrappedInClass, wrappedInOther",
         "FEWER_IMPORTS, Ljava/lang/String;Ljava/util/List;), Ljava/util/List;Ljava/lang/String;)",
+        "WRAPPERS, setWrap, putWrap",
+        "WRAPPERS, getDependents, allDependents",
         "NO_INDEX, StandardJavaFileManager, SomeMoreJavaFileManager"})
     void fitsThisJdkButNotAChangedCallSite(Shortcut shortcut, String before, String after) throws IOException {
         assumeTrue(Runtime.version().feature() == 25, "the shortcuts are for JDK 25");

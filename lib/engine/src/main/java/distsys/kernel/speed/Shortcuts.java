@@ -48,6 +48,10 @@ public final class Shortcuts {
     private static final Pattern DISGUISE = Pattern.compile("\\\\u|\\p{javaIdentifierIgnorable}");
     private static final ThreadLocal<Analysis> POSTPONED = new ThreadLocal<>();
 
+    static {
+        Wrappers.check();
+    }
+
     private record Analysis(Object factory, Collection<?> wraps, Object worker) {
         Object run() throws Throwable {
             return call(ANALYZE, factory, wraps, worker);
@@ -102,7 +106,17 @@ public final class Shortcuts {
                 .walk(frames -> frames.limit(5).anyMatch(frame -> frame.getClassName().equals("jdk.jshell.SourceCodeAnalysisImpl")));
     }
 
-    private static Object call(Method method, Object receiver, Object... arguments) throws Throwable {
+    /** Runs before {@code Unit.setWrap}. This is a repair: see {@link Wrappers}. */
+    public static void wrapping(Object unit, Collection<?> except, Collection<?> group) throws Throwable {
+        Wrappers.nameOverloads(unit, except, group);
+    }
+
+    /** Replaces {@code SnippetMaps.getDependents}. This is a repair: see {@link Wrappers}. */
+    public static List<?> dependents(Object maps, Object snippet) throws Throwable {
+        return Wrappers.dependents(maps, snippet);
+    }
+
+    static Object call(Method method, Object receiver, Object... arguments) throws Throwable {
         try {
             return method.invoke(receiver, arguments);
         } catch (InvocationTargetException e) {
@@ -115,7 +129,7 @@ public final class Shortcuts {
         return Class.forName("jdk.jshell." + name, false, JShell.class.getClassLoader());
     }
 
-    private static <T extends AccessibleObject> T opened(T member) {
+    static <T extends AccessibleObject> T opened(T member) {
         member.setAccessible(true);
         return member;
     }
