@@ -2,11 +2,12 @@
 
 import os
 import unittest
+from unittest import mock
 
 from course.install import jdk
 
 from ..depth import slow
-from .test_kernel import KernelCase, running
+from .test_kernel import KernelCase, Output, running
 
 repaired = unittest.skipUnless(jdk.find().tested, "the repairs of JShell are for JDK 25")
 
@@ -65,3 +66,29 @@ class ChangedRecords(KernelCase):
         self.assertEqual((self.cell("record Knock(int n) {}").err, self.cell(use).value), ("", "1"))
         self.assertNotIn("no longer fits", self.cell("record Knock(Itn n) {}").err, "the mistake is in the record")
         self.cell("record Knock(int n) {}")
+
+
+class EditingCase(KernelCase):
+    def edit(self, cell_id: str, code: str) -> Output:
+        """Runs a cell as JupyterLab does."""
+        with mock.patch.dict(self.client.session.metadata, cellId=cell_id):
+            return self.cell(code)
+
+
+class OldOverloads(EditingCase):
+    def test_an_edit_drops_the_old_one_but_none_from_another_cell(self) -> None:
+        outputs = [self.edit("other", "long cost(String s) { return 7; }\nlong seven = cost(null);"),
+                   self.edit("cost", "long cost(int n) { return n * n; }\ncost(100000) + seven"),
+                   self.edit("cost", 'long cost(long n) { return n * n; }\ncost(100000) + cost("")')]
+        self.assertEqual([output.err for output in outputs], ["", "", ""])
+        self.assertEqual(outputs[-1].value, "10000000007")
+
+    def test_one_that_another_cell_declares_too_is_kept_and_named(self) -> None:
+        self.edit("first", "int toll(int a) { return 1; }")
+        self.edit("second", "int toll(int b) { return 2; }")
+        self.assertRegex(self.edit("second", "int toll(long b) { return 2; }").err, r"toll\(int\) still exists.*run the other cell")
+
+    def test_without_cell_ids_a_note_names_it(self) -> None:
+        self.cell("long fare(int n) { return n * n; }\nfare(100000)")
+        self.assertIn("the earlier fare(int) still exists", self.cell("long fare(long n) { return n * n; }\nfare(100000)").err)
+        self.assertEqual(self.cell("long fare(short n) { return n * n; }").err + self.cell("long fare(byte n) { return n * n; }").err, "")

@@ -49,12 +49,14 @@ public final class Evaluation {
     private static final Set<String> DEFINED = new TreeSet<>();                            // classes, by the cell that runs
     private static final MadeWith MADE = new MadeWith();
     private static final Discarded DISCARDED = new Discarded();
+    private static final Overloads OVERLOADS = new Overloads();
     private static final Update UPDATE = Update.ofThisLibrary();
     private static final Map<String, String> COMMENTS = new ConcurrentHashMap<>(); // a check asks again for each failing run
     private static Explain explain;
     private static Method evaluate;
     private static JShell jshell;
     private static String cell = "";
+    private static volatile String cellId = "";
     private static int depth;
     private static volatile CappedOutput printed; // by the cell that runs
     private static CellError inner; // of an evaluation inside a cell (a magic): the outer one must not explain it again
@@ -92,6 +94,11 @@ public final class Evaluation {
         return jshell;
     }
 
+    /** The front end's id of the cell that runs next; empty if it sends none. */
+    static void nextCell(String id) {
+        cellId = id;
+    }
+
     /** An error as the lines to show: what the kernel asks for when a cell has failed. */
     public static List<String> format(Object kernel, Throwable thrown) {
         StopOnError.failed();
@@ -120,6 +127,7 @@ public final class Evaluation {
             ErrorViews.begin();
             Warnings.forget();
             Steps.beginCell();
+            OVERLOADS.cellBegins(jshell, cellId, source);
             Object value = invoke(evaluator, jshell, source);
             return DISPLAY_LAST.matcher(source).find() ? null : rendered(value);
         } catch (Throwable e) { // errors too: a StackOverflowError in a learner's toString must not end the kernel
@@ -140,6 +148,7 @@ public final class Evaluation {
             printed = null;
             cappedOut.finish();
             definitions(jshell);
+            OVERLOADS.cellEnds();
             MADE.cellEnds();
             DISCARDED.cellEnds();
             String update = UPDATE.note();
@@ -246,7 +255,8 @@ public final class Evaluation {
     private static void heard(SnippetEvent event) {
         Snippet snippet = event.snippet();
         explain.heard(event);
-        if (event.causeSnippet() == null) SOURCES.seen(snippet);
+        OVERLOADS.heard(event);
+        if (event.causeSnippet() == null && event.status() != Snippet.Status.DROPPED) SOURCES.seen(snippet);
         SOURCES.compiled(jshell, snippet);
         if (snippet instanceof DeclarationSnippet changed && event.status().isActive()) Drafts.unresolved(changed.name(), "");
         if (event.causeSnippet() == null && snippet instanceof TypeDeclSnippet type && event.status().isDefined()) {

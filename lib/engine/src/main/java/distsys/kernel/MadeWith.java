@@ -41,8 +41,8 @@ final class MadeWith {
     private static final Pattern CHANGED = Pattern.compile("(?<![\\p{L}\\p{N}_$.])(" + NAME
             + ")\\s*(?:[-+*/%&|^]?=(?!=)|\\.(?:add|put|set|push|offer|append|merge|compute)\\w*\\s*\\()");
 
-    /** A class or method: how often its text has changed, and the names in it. */
-    private record Definition(String text, int version, Set<String> names) {}
+    /** A class or method: its text by parameter types, how often one has changed, and the names in them. */
+    private record Definition(Map<String, String> texts, int version, Set<String> names) {}
 
     private final Map<String, Definition> definitions = new HashMap<>();
     private final Map<String, Map<String, Integer>> variables = new HashMap<>(); // name -> what it was made with, in which version
@@ -60,12 +60,16 @@ final class MadeWith {
             return;
         }
         if (event.status() == Snippet.Status.REJECTED) return;
-        String code = CellSources.code(snippet.source());
-        Set<String> names = names(code);
-        if (snippet instanceof TypeDeclSnippet || snippet instanceof MethodSnippet) {
-            define(((DeclarationSnippet) snippet).name(), snippet, names);
+        if (event.status() == Snippet.Status.DROPPED && !(snippet instanceof VarSnippet)) { // JJava also drops what was overwritten
+            if (snippet instanceof MethodSnippet method && event.previousStatus().isActive()) define(method, "");
             return;
         }
+        if (snippet instanceof TypeDeclSnippet || snippet instanceof MethodSnippet) {
+            define((DeclarationSnippet) snippet, snippet.source());
+            return;
+        }
+        String code = CellSources.code(snippet.source());
+        Set<String> names = names(code);
         Map<String, Integer> parts = parts(names);
         for (Matcher m = CHANGED.matcher(code); m.find(); ) {
             variables.computeIfPresent(m.group(1), (name, before) -> older(before, parts));
@@ -82,11 +86,16 @@ final class MadeWith {
         losing.remove(variable);
     }
 
-    private void define(String name, Snippet snippet, Set<String> names) {
-        Definition before = definitions.get(name);
-        if (before != null && before.text.equals(snippet.source())) return;
-        definitions.put(name, new Definition(snippet.source(), before == null ? 1 : before.version + 1, names));
-        if (before == null) return;
+    /** A further overload is no new version. The text of a dropped one is empty. */
+    private void define(DeclarationSnippet snippet, String text) {
+        String name = snippet.name();
+        Definition before = definitions.getOrDefault(name, new Definition(new HashMap<>(), 1, Set.of()));
+        String old = before.texts.put(snippet instanceof MethodSnippet method ? method.parameterTypes() : "", text);
+        if (text.equals(old)) return;
+        var names = new TreeSet<String>();
+        for (String one : before.texts.values()) names.addAll(names(CellSources.code(one)));
+        definitions.put(name, new Definition(before.texts, before.version + (old == null ? 0 : 1), names));
+        if (old == null) return;
         for (String user : definitions.keySet()) if (used(user).contains(name)) Drafts.changed(user);
     }
 

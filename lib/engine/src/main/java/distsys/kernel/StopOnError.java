@@ -45,6 +45,8 @@ final class StopOnError implements ShellHandler<ExecuteRequest> {
     @Override
     public void handle(ShellReplyEnvironment environment, Message<ExecuteRequest> request) {
         failed = false;
+        Map<String, Object> metadata = request.getMetadata();
+        Evaluation.nextCell(metadata != null && metadata.get("cellId") instanceof String id ? id : "");
         kernel.handle(environment, request);
         if (!failed || !request.getContent().shouldStopOnError() || !(environment.getShell() instanceof ShellChannel shell)) return;
         // The failed cell is not answered yet. So whatever is there was sent without knowing that it failed, and nothing else is dropped.

@@ -1,0 +1,97 @@
+package distsys.kernel;
+
+import distsys.run.CellSources;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import jdk.jshell.JShell;
+import jdk.jshell.MethodSnippet;
+import jdk.jshell.SnippetEvent;
+
+/**
+ * To JShell, a method with edited parameter types is a new overload, so calls may still reach the
+ * old code. If the front end says which cell runs, we drop the old method. Otherwise we can only
+ * guess that a cell is an edit of an earlier one, which is enough for a note.
+ */
+final class Overloads {
+
+    /** @param id empty if the front end sends none */
+    private record Cell(String id, String text) {}
+
+    private final Map<MethodSnippet, Cell> origins = new LinkedHashMap<>();
+    /** By id, the text of each cell when it last ran. */
+    private final Map<String, String> texts = new HashMap<>();
+    private Cell running = new Cell("", "");
+
+    /** Drops old overloads before the cell runs, since it may call the method that it declares. */
+    void cellBegins(JShell jshell, String id, String text) {
+        running = new Cell(id, text);
+        if (id.isEmpty()) return;
+        texts.put(id, text);
+        for (MethodSnippet old : List.copyOf(origins.keySet())) {
+            if (isLeftOver(old) && declares(text, old.name()) && !isInAnyCell(old)) jshell.drop(old);
+        }
+    }
+
+    /** Call for every event of JShell. */
+    void heard(SnippetEvent event) {
+        if (!(event.snippet() instanceof MethodSnippet method)) return;
+        if (!event.status().isActive()) origins.remove(method);
+        else if (event.causeSnippet() == null) origins.put(method, running);
+    }
+
+    /** Names the old overloads that it was not safe to drop. */
+    void cellEnds() {
+        for (MethodSnippet old : origins.keySet()) {
+            if (origins.get(old) == running) continue;
+            for (MethodSnippet other : origins.keySet()) {
+                if (other == old || !other.name().equals(old.name()) || !isLeftOver(old) && !looksEdited(old, other)) continue;
+                String signature = old.name() + "(" + old.parameterTypes().replaceAll(",\\s*", ", ") + ")";
+                Notes.add("overload", signature, "the earlier " + signature + " still exists, and calls that fit it run its code; "
+                        + (isInAnyCell(old) ? "run the other cell that declares it again" : "to remove it, restart the kernel"));
+            }
+        }
+    }
+
+    /** Whether an earlier version of the running cell declared it, and this one doesn't. */
+    private boolean isLeftOver(MethodSnippet method) {
+        Cell origin = origins.get(method);
+        return origin != null && !origin.id.isEmpty() && origin.id.equals(running.id)
+                && !origin.text.equals(running.text) && !hasHeader(running.text, method);
+    }
+
+    /** Intended overloads may have equal bodies, but hardly the same code around them as well. */
+    private boolean looksEdited(MethodSnippet old, MethodSnippet now) {
+        if (!running.id.isEmpty() || origins.get(now) != running) return false;
+        String around = running.text.replace(now.source(), "").strip();
+        return !around.isEmpty() && around.equals(origins.get(old).text.replace(old.source(), "").strip());
+    }
+
+    private boolean isInAnyCell(MethodSnippet method) {
+        return texts.values().stream().anyMatch(text -> text.contains(method.name()) && hasHeader(text, method));
+    }
+
+    private static boolean hasHeader(String text, MethodSnippet method) {
+        return parameterTypes(text, method.name()).contains(method.parameterTypes().replaceAll("\\s", ""));
+    }
+
+    /** Whether the text declares a method of this name outside any class. */
+    static boolean declares(String text, String name) {
+        return !parameterTypes(text, name).isEmpty();
+    }
+
+    /** Of each such method, as in "int,List<String>". JShell's parser would cost a compilation. */
+    private static List<String> parameterTypes(String text, String name) {
+        var outside = new StringBuilder();
+        int depth = 0;
+        for (char c : CellSources.code(text).toCharArray()) {
+            if (depth == 0) outside.append(c);
+            if (c == '{') depth++;
+            if (c == '}') depth--;
+        }
+        return Pattern.compile("[\\s>\\]]" + Pattern.quote(name) + "\\s*\\(([^()]*)\\)\\s*(?:throws[^{;]*)?\\{").matcher(outside).results()
+                .map(header -> header.group(1).replaceAll("\\bfinal\\s|(?<=[^\\s,<])\\s+[\\p{L}\\p{N}_$]+\\s*(?=,|$)|\\s", "")).toList();
+    }
+}
