@@ -45,6 +45,12 @@ class Wrappers(KernelCase):
         self.cell("class Knob { int v = 2; }")
         self.assertEqual(self.cell('int knob(int n) { return 10; }\nknob(0) + knob("")').value, "12")
 
+    def test_an_inner_class_becomes_static_and_inner_again(self) -> None:
+        self.cell("class Nest { class Egg {} } var egg = new Nest().new Egg();")
+        for modifier, creation in (("static", "new Nest.Egg()"), ("", "new Nest().new Egg()")):
+            output = self.cell(f"class Nest {{ {modifier} class Egg {{}} }}\nvar egg = {creation};\negg != null")
+            self.assertEqual((output.err, output.value), ("", "true"))
+
 
 @slow
 class WrappersWithoutShortcuts(Wrappers):
@@ -92,3 +98,12 @@ class OldOverloads(EditingCase):
         self.cell("long fare(int n) { return n * n; }\nfare(100000)")
         self.assertIn("the earlier fare(int) still exists", self.cell("long fare(long n) { return n * n; }\nfare(100000)").err)
         self.assertEqual(self.cell("long fare(short n) { return n * n; }").err + self.cell("long fare(byte n) { return n * n; }").err, "")
+
+
+class LaterOverloads(KernelCase):
+    def test_the_advice_is_to_move_it_up(self) -> None:
+        below = "int weigh(int n) { return n; }\n"
+        above = "int weigh(String s) { return weigh(s.length()); }\n"
+        for third in ("", "int weigh(char c) { return 0; } "):  # javac words the error differently
+            self.assertRegex(self.cell(third + above + below).error, "line 1: the weigh further down .* move it above")
+        self.assertEqual(self.cell(below + above + 'weigh("ab")').value, "2")

@@ -108,6 +108,7 @@ public final class Shortcuts {
 
     /** Runs before {@code Unit.setWrap}. This is a repair: see {@link Wrappers}. */
     public static void wrapping(Object unit, Collection<?> except, Collection<?> group) throws Throwable {
+        Wrappers.renameIfNestingChanged(unit);
         Wrappers.nameOverloads(unit, except, group);
     }
 

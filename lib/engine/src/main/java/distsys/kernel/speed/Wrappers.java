@@ -4,14 +4,17 @@ import static distsys.kernel.speed.Shortcuts.call;
 import static distsys.kernel.speed.Shortcuts.opened;
 import static distsys.kernel.speed.Shortcuts.type;
 
+import distsys.run.CellSources;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.regex.Pattern;
 import jdk.jshell.JShell;
 import jdk.jshell.MethodSnippet;
 import jdk.jshell.Snippet;
+import jdk.jshell.TypeDeclSnippet;
 
 /**
  * Repairs how JShell names the classes that it wraps snippets in. Overloads that are compiled
@@ -19,14 +22,17 @@ import jdk.jshell.Snippet;
  */
 final class Wrappers {
 
-    private static final Method SET_WRAP, DEPENDENTS, CLASS_NAME;
-    private static final Field SNIPPET, SHELL;
+    private static final Method SET_WRAP, DEPENDENTS, CLASS_NAME, VERSION, REPLACE;
+    private static final Field SNIPPET, OLD_SNIPPET, SHELL;
 
     static {
         try {
             SET_WRAP = opened(type("Unit").getDeclaredMethod("setWrap", Collection.class, Collection.class));
             DEPENDENTS = opened(type("SnippetMaps").getDeclaredMethod("getDependents", Snippet.class));
             CLASS_NAME = opened(Snippet.class.getDeclaredMethod("className"));
+            VERSION = opened(Snippet.class.getDeclaredMethod("sequenceNumber"));
+            REPLACE = opened(type("Unit").getDeclaredMethod("markForReplacement"));
+            OLD_SNIPPET = opened(type("Unit").getDeclaredField("siOld"));
             SNIPPET = opened(type("Unit").getDeclaredField("si"));
             SHELL = opened(type("SnippetMaps").getDeclaredField("state"));
         } catch (ReflectiveOperationException e) {
@@ -34,6 +40,7 @@ final class Wrappers {
         }
     }
 
+    private static final Pattern TYPE = Pattern.compile("\\b(static\\s[\\w\\s-]*?)?\\b(class|record|enum|interface)\\s+([\\p{L}\\w$]+)");
     private static final ThreadLocal<Boolean> NAMING = new ThreadLocal<>();
 
     private Wrappers() {}
@@ -73,6 +80,23 @@ final class Wrappers {
             if (other.name().equals(method.name()) && ((String) call(CLASS_NAME, other)).contains("_")) all.add(other);
         }
         return all;
+    }
+
+    /**
+     * JShell first compiles an edited class under its old name. If a nested class has become
+     * static, javac believes the class files of other snippets that it is still inner, and crashes
+     * (openjdk/jdk#27665). Such a class would get a new name anyway, so we start with that.
+     */
+    static void renameIfNestingChanged(Object unit) throws Throwable {
+        if (SNIPPET.get(unit) instanceof TypeDeclSnippet now && OLD_SNIPPET.get(unit) instanceof TypeDeclSnippet old && old != now
+                && call(VERSION, now).equals(call(VERSION, old)) && !nestedTypes(now).equals(nestedTypes(old))) {
+            call(REPLACE, unit);
+        }
+    }
+
+    private static List<String> nestedTypes(Snippet snippet) {
+        return TYPE.matcher(CellSources.code(snippet.source())).results().skip(1)
+                .map(type -> (type.group(1) == null && type.group(2).equals("class") ? "inner " : "") + type.group(3)).toList();
     }
 
     private static String methodName(Object unit) throws IllegalAccessException {
