@@ -76,6 +76,7 @@ def running(*jvm_options: str, name: str = "distsys", variables: dict[str, str] 
 
 @cache
 def shared_kernel() -> tuple:
+    unittest.addModuleCleanup(shared_kernel.cache_clear)  # the next module needs a new one
     return unittest.enterModuleContext(running(*jdk.batch_options(), "-Xmx384m"))  # a heap that a test can fill
 
 

@@ -1,12 +1,13 @@
 """Cells that are edited, run again or run out of order: the kernel gives the right result, or says what is wrong."""
 
 import os
+import random
 import unittest
 from unittest import mock
 
 from course.install import jdk
 
-from ..depth import slow
+from ..depth import QUICK, slow
 from .test_kernel import KernelCase, Output, running
 
 repaired = unittest.skipUnless(jdk.find().tested, "the repairs of JShell are for JDK 25")
@@ -107,3 +108,49 @@ class LaterOverloads(KernelCase):
         for third in ("", "int weigh(char c) { return 0; } "):  # javac words the error differently
             self.assertRegex(self.cell(third + above + below).error, "line 1: the weigh further down .* move it above")
         self.assertEqual(self.cell(below + above + 'weigh("ab")').value, "2")
+
+
+@repaired
+class RandomEdits(EditingCase):
+    """A fresh run is one under new names, which is much faster than a new kernel. In the cells, # is the names' suffix and ? a digit."""
+
+    VERSIONS = (
+        ("record Rec#(int n) { int v() { return n + ?; } }", "record Rec#(long n) { int v() { return ?; } }",
+         "record Rec#(int n, int m) { int v() { return ?; } }"),
+        ("class Top# { int v() { return ?; } }", "class Top# { int v() { return new Rec#(?).v(); } }"),
+        ("class Sub# extends Top# {}", "class Sub# extends Top# { @Override int v() { return 10 * super.v() + ?; } }"),
+        ("int f#(int n) { return new Sub#().v() + ?; }", "int f#(long n) { return new Rec#(?).v(); }",
+         "int f#(double n) { return ?; }\nint f#(int n) { return f#(1.0) + new Top#().v(); }"),
+        ("int f#(String s) { return f#(s.length()) + ?; }", "int f#(CharSequence s) { return new Top#().v() + ?; }"),
+        ('int use#(Top# t) { return 100 * f#("a") + t.v() + ?; }',),
+    )
+    RESULT = 'List.of(use#(new Sub#()), f#(1), f#("a"))'
+
+    def from_the_top(self, cells: list[str], suffix: str) -> list[Output]:
+        return [self.edit(f"{suffix}-{index}", code.replace("#", suffix)) for index, code in enumerate([*cells, self.RESULT])]
+
+    def test_the_result_is_that_of_a_fresh_run_or_the_stale_declaration_is_named(self) -> None:
+        for seed in range(1 if QUICK else 5):
+            with self.subTest(seed=seed):
+                self.check(random.Random(seed), f"S{seed}")
+
+    def check(self, dice: random.Random, suffix: str) -> None:
+        cells = [versions[0].replace("?", "1") for versions in self.VERSIONS]
+        self.from_the_top(cells, suffix)
+        history: list[str] = []
+        for step in range(3):
+            for index in dice.sample(range(len(cells)), 4):
+                code = dice.choice([cells[index], *self.VERSIONS[index]]).replace("?", str(dice.randrange(10)))
+                if index > 0 and "Rec#" in code and "int m" in cells[0]:
+                    continue  # the cell itself would be wrong; we want those that a later edit breaks
+                cells[index] = code
+                history.append(code)
+                self.assertEqual(self.edit(f"{suffix}-{index}", code.replace("#", suffix)).error, "", "\n".join(history))
+            result = self.cell(self.RESULT.replace("#", suffix))
+            story = "\n".join([*history, result.err, *result.trace])
+            if "int m" in cells[0] and "Rec#" in "".join(cells[1:]):
+                self.assertRegex(result.error, f"(Top|f){suffix} no longer fits Rec{suffix}", story)
+                continue
+            fresh = self.from_the_top(cells, f"{suffix}F{step}")
+            self.assertEqual("".join(output.err + output.error for output in fresh), "", story)
+            self.assertEqual((result.value, result.err), (fresh[-1].value, ""), story)
