@@ -27,6 +27,10 @@ class MissingClasses(KernelCase):
         self.assertEqual(self.cell("class Ancestor { int role; void hear() {} void log(int n) {} }").err, "")
         self.assertEqual(self.cell("new Grandchild().role").value, "0")
 
+    def test_a_type_in_the_same_cell_is_not_sought_in_another(self) -> None:
+        self.assertIn("the Late further down", self.cell('class Early extends Late { int x = "a"; }\nclass Late {}').error)
+        self.assertIn("write Crate.Pear", self.cell("class Crate extends ArrayList<Pear> { record Pear() {} }").err)
+
     def test_a_constructor_reference_names_its_missing_class(self) -> None:
         self.assertIn("No cell that has run defines Skipped", "".join(self.cell("cluster(1, Skipped::new)").trace))
 
@@ -89,6 +93,24 @@ class OldOverloads(EditingCase):
                    self.edit("cost", 'long cost(long n) { return n * n; }\ncost(100000) + cost("")')]
         self.assertEqual([output.err for output in outputs], ["", "", ""])
         self.assertEqual(outputs[-1].value, "10000000007")
+
+    def test_a_failed_edit_drops_nothing(self) -> None:
+        self.edit("rent", "int rent(int n) { return 1; }")
+        self.cell("class Flat { int v() { return rent(1); } } var flat = new Flat();")
+        for code in ("int rent(long n) { return 2 }", "List.of().get(0);\nint rent(long n) { return 2; }"):
+            self.assertEqual((self.edit("rent", code).err, self.cell("flat.v()").value), ("", "1"))
+        self.assertEqual(self.edit("rent", "int rent(long n) { return 2; }\nnew Flat().v()").value, "2")
+
+    def test_overloads_survive_a_split_and_a_move(self) -> None:
+        first, second = "int tip(int a[]) { return 1; }\n", "int tip(String s) { return 2; }"
+        self.edit("tip", first + second)
+        self.assertIn("tip(String) still exists", self.edit("tip", first).err)
+        moved = self.edit("tip", 'tip("")')
+        self.assertEqual((moved.value, moved.err), ("2", ""))
+
+    def test_one_with_the_same_erasure_makes_way(self) -> None:
+        self.edit("dues", "int dues(List<String> all) { return 1; }")
+        self.assertEqual(self.edit("dues", "int dues(List<Long> all) { return 2; }\ndues(null)").value, "2")
 
     def test_one_that_another_cell_declares_too_is_kept_and_named(self) -> None:
         self.edit("first", "int toll(int a) { return 1; }")

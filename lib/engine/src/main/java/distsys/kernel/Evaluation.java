@@ -148,7 +148,7 @@ public final class Evaluation {
             printed = null;
             cappedOut.finish();
             definitions(jshell);
-            OVERLOADS.cellEnds();
+            OVERLOADS.cellEnds(jshell);
             MADE.cellEnds();
             DISCARDED.cellEnds();
             String update = UPDATE.note();
@@ -255,7 +255,7 @@ public final class Evaluation {
     private static void heard(SnippetEvent event) {
         Snippet snippet = event.snippet();
         explain.heard(event);
-        OVERLOADS.heard(event);
+        OVERLOADS.heard(jshell, event);
         if (event.causeSnippet() == null && event.status() != Snippet.Status.DROPPED) SOURCES.seen(snippet);
         SOURCES.compiled(jshell, snippet);
         if (snippet instanceof DeclarationSnippet changed && event.status().isActive()) Drafts.unresolved(changed.name(), "");

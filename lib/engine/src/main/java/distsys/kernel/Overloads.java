@@ -25,34 +25,55 @@ final class Overloads {
     private final Map<String, String> texts = new HashMap<>();
     private Cell running = new Cell("", "");
 
-    /** Drops old overloads before the cell runs, since it may call the method that it declares. */
+    /** Drops only the old overloads that would clash with their successors, since the cell may fail. */
     void cellBegins(JShell jshell, String id, String text) {
         running = new Cell(id, text);
         if (id.isEmpty()) return;
         texts.put(id, text);
         for (MethodSnippet old : List.copyOf(origins.keySet())) {
-            if (isLeftOver(old) && declares(text, old.name()) && !isInAnyCell(old)) jshell.drop(old);
+            if (!isLeftOver(old) || isInAnyCell(old)) continue;
+            if (parameterTypes(text, old.name()).stream().anyMatch(now -> erased(now).equals(erased(old.parameterTypes())))) {
+                jshell.drop(old);
+            }
         }
     }
 
-    /** Call for every event of JShell. */
-    void heard(SnippetEvent event) {
+    /** Call for every event of JShell. Only a new signature replaces old ones: without one, the cell may have been split. */
+    void heard(JShell jshell, SnippetEvent event) {
         if (!(event.snippet() instanceof MethodSnippet method)) return;
         if (!event.status().isActive()) origins.remove(method);
         else if (event.causeSnippet() == null) origins.put(method, running);
+        if (event.causeSnippet() != null || !event.status().isDefined() || event.previousStatus().isDefined()) return;
+        for (MethodSnippet old : List.copyOf(origins.keySet())) {
+            if (old.name().equals(method.name()) && isLeftOver(old) && !isInAnyCell(old)) jshell.drop(old);
+        }
     }
 
     /** Names the old overloads that it was not safe to drop. */
-    void cellEnds() {
+    void cellEnds(JShell jshell) {
         for (MethodSnippet old : origins.keySet()) {
             if (origins.get(old) == running) continue;
             for (MethodSnippet other : origins.keySet()) {
                 if (other == old || !other.name().equals(old.name()) || !isLeftOver(old) && !looksEdited(old, other)) continue;
+                if (isLeftOver(other) || !hasDefinedAll(jshell, old.name())) continue;
                 String signature = old.name() + "(" + old.parameterTypes().replaceAll(",\\s*", ", ") + ")";
                 Notes.add("overload", signature, "the earlier " + signature + " still exists, and calls that fit it run its code; "
-                        + (isInAnyCell(old) ? "run the other cell that declares it again" : "to remove it, restart the kernel"));
+                        + (isInAnyCell(old) ? "run the other cell that declares it again"
+                                : "if no cell has it any more, restart the kernel"));
             }
         }
+    }
+
+    /** False if the running cell failed before it had defined its methods of this name. */
+    private boolean hasDefinedAll(JShell jshell, String name) {
+        return origins.keySet().stream().filter(one -> one.name().equals(name) && origins.get(one) == running
+                && jshell.status(one).isDefined()).count() >= parameterTypes(running.text, name).size();
+    }
+
+    /** Takes a single capital for a type variable. */
+    private static String erased(String types) {
+        String less = types.replaceAll("<[^<>]*>|\\s", "");
+        return less.equals(types) ? types.replace("...", "[]").replaceAll("\\b[A-Z]\\b", "Object") : erased(less);
     }
 
     /** Whether an earlier version of the running cell declared it, and this one doesn't. */
@@ -74,7 +95,7 @@ final class Overloads {
     }
 
     private static boolean hasHeader(String text, MethodSnippet method) {
-        return parameterTypes(text, method.name()).contains(method.parameterTypes().replaceAll("\\s", ""));
+        return parameterTypes(text, method.name()).stream().anyMatch(parameterTypes(method.source(), method.name())::contains);
     }
 
     /** Whether the text declares a method of this name outside any class. */

@@ -42,20 +42,29 @@ final class SlipText {
     static List<String> of(JShell jshell, CellSources sources, Snippet snippet, UnaryOperator<String> otherwise) {
         var lines = new ArrayList<String>();
         for (Slip slip : Slips.in(jshell, snippet)) {
-            String advice = overloadBelow(jshell, sources, snippet, slip).orElse(slip.advice());
+            String advice = declaredBelow(jshell, sources, snippet, slip).orElse(slip.advice());
             lines.addAll(lines(slip, sources.firstLine(snippet), advice == null ? otherwise.apply(slip.compiler()) : advice));
         }
         return lines;
     }
 
     /** JShell waits for an unknown method, but not for an unknown overload. Converting the argument would call the wrong one. */
-    private static Optional<String> overloadBelow(JShell jshell, CellSources sources, Snippet snippet, Slip slip) {
+    private static Optional<String> declaredBelow(JShell jshell, CellSources sources, Snippet snippet, Slip slip) {
         String cell = sources.current().source();
         int start = cell.indexOf(snippet.source());
         if (start < 0 || jshell.status(snippet) != Snippet.Status.REJECTED) return Optional.empty();
-        return misfitCall(slip).filter(name -> Overloads.declares(" " + cell.substring(start + snippet.source().length()), name))
+        String below = " " + cell.substring(start + snippet.source().length());
+        return misfitCall(slip).filter(name -> Overloads.declares(below, name)).or(() -> supertypeIn(below, slip))
                 .map(name -> "the " + name + " further down is not known yet, because a cell is compiled from the top:"
                         + " if you mean that one, move it above this code");
+    }
+
+    /** A missing supertype, the slip without a message of javac, hides the error that keeps JShell from waiting for it. */
+    private static Optional<String> supertypeIn(String below, Slip slip) {
+        if (!slip.compiler().isEmpty()) return Optional.empty();
+        String name = slip.source().substring(slip.start(), slip.end());
+        return Pattern.compile("\\b(?:class|interface|record|enum)\\s+" + Pattern.quote(name) + "\\b")
+                .matcher(CellSources.code(below)).find() ? Optional.of(name) : Optional.empty();
     }
 
     /** The name of the method whose arguments don't fit. javac names it, or else marks the one argument that is wrong. */

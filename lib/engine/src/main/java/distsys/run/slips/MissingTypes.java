@@ -45,7 +45,12 @@ record MissingTypes(JShell shell, TypedSnippet code) {
         if (isWaiting(tree)) {
             String root = root(name, new HashSet<>());
             return root.equals(name) ? name + " does not compile: correct its cell, and run it again"
-                    : name + " needs " + root + ", which is not defined: run the cell that defines " + root;
+                    : name + " needs " + root + ", which is not defined: run the cell that defines " + root + ", or check the spelling";
+        }
+        for (ClassTree type : code.all(ClassTree.class).toList()) {
+            if (type.getSimpleName().contentEquals(name) && code.parent(type) instanceof ClassTree outer) {
+                return name + " is declared inside " + outer.getSimpleName() + ": write " + outer.getSimpleName() + "." + name;
+            }
         }
         String other = new NameSlips(code).advice("cant.resolve", tree), undefined = name + " is not defined: ";
         if (other != null && !other.startsWith(undefined)) return other;
