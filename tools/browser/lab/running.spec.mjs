@@ -107,6 +107,7 @@ test('Shift-Enter alone goes through the first lesson, and keeps each output in 
 
   await test.step('Next follows the route that the reader chooses', async () => {
     const box = page.getByRole('navigation', { name: 'Your route' });
+    await page.keyboard.press('Shift'); // unlike a reader's, a script's scrolling does not end the link's: web/lab/static/anchors.js
     await box.scrollIntoViewIfNeeded();
     await expect(box).toContainText('Next: 13 ·');
     lab.write('progress.json', { ...lab.read('progress.json'), route: 'crash' });
