@@ -20,6 +20,10 @@ record BeliefsStill(BeliefsContent content) implements Shown {
         return content.text();
     }
 
+    @Override public String toString() {
+        return text();
+    }
+
     @Override public String html() {
         var drawing = new Sizes.Fitted(Sizes.WIDE, canvas -> BeliefsFigure.draw(canvas, content, false));
         return new Sizes(Sheet.BELIEFS, "What the nodes believed", text(), _ -> drawing).html(text());
