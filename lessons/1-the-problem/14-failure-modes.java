@@ -509,10 +509,11 @@ Object showRead(Run<Node<?>> run) {
     Set<NodeId> used = responses.keySet();
     NodeId newest = used.stream().max(Comparator.comparing(id -> responses.get(id).version())).orElse(null);
     String note = newest != null && responses.get(newest).version() > 0 ? "has 42 when it is read" : "still has 0";
-    return run.spaceTime().withArguments().title("The reader " + outcome(run))
+    var picture = run.spaceTime().withArguments().title("The reader " + outcome(run))
             .subtitle("Write and Value carry a version and a value; unused reads are left out")
-            .without(e -> e.type().equals("Read") && !used.contains(e.to()) || e.type().equals("Value") && !used.contains(e.from()))
-            .mark(e -> e.kind() == Kind.DELIVER && e.type().equals("Read") && e.node().equals(newest), note);
+            .without(e -> e.type().equals("Read") && !used.contains(e.to()) || e.type().equals("Value") && !used.contains(e.from()));
+    if (newest == null) return picture;
+    return picture.mark(e -> e.kind() == Kind.DELIVER && e.type().equals("Read") && e.node().equals(newest), note);
 }
 Object showStore(Run<Node<?>> run) {
     return run.view().tiers("writer", "StoreReplica", "reader").clients("writer reader").rows("value", "result").request("Write")

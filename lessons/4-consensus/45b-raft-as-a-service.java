@@ -361,7 +361,7 @@ assert values(catchUp()).equals(List.of("abbbbbbbbbba", "abbbbbbbbbb", "abbbbbbb
 // A configuration spreads as an entry in the log, and **a server uses the latest configuration in its log, committed or not**. So when the
 // entry is committed, the leader knows that a quorum has already switched. If the entry is overwritten, the server falls back to the one
 // before. The leader commits the joint configuration and then the new one, serving clients throughout. This is called **joint consensus**.
-// Below, `Member(3)` is a Raft server whose initial configuration is n0 to n2, and our helper `first(5)` lists n0 to n4.
+// Below, our helper `first(k)` lists the first k servers, and `Member(k)` is a Raft server that starts with them as its configuration.
 
 // %% jupyter={"source_hidden": true}
 // Helpers: first(n) servers; Member, a Raft server whose card says where it belongs; jointDiagram(run)

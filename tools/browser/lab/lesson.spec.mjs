@@ -37,6 +37,9 @@ test('a problem that is missed without a kernel comes back in the next day’s r
   const card = page.locator('.pr-card:has([type=text])').first(), review = page.locator('.distsys-review');
   await card.locator('[type=text]').first().pressSequentially('dd\n'); // elsewhere in a notebook, this deletes the cell
   await expectSeen(card.getByText('“dd” is not one of'));
+  const saved = page.waitForRequest((request) => request.method() === 'PUT' && request.url().includes('19u-wrap-up.ipynb'));
+  await page.keyboard.press('Control+s');
+  await saved;
   await card.locator('[type=text]').first().fill('98765');
   await page.keyboard.press('Enter');
   await expectSeen(card.locator('[data-tone=wrong]'));

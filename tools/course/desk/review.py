@@ -23,7 +23,7 @@ def parser() -> Parser:
 
 
 def asked(item: Item) -> Item:
-    """A lesson deals a deck from the top, so a review deals from the bottom."""
+    """A lesson deals a deck from the top, so after that first problem, a review deals from the bottom."""
     found: Item = {key: item[key] for key in ("lesson", "title", "question", "answer", "id", "missed") if key in item}
     if "problems" not in item:
         return found

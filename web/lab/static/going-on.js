@@ -1,5 +1,5 @@
-// Shift-Enter goes on after a click in one of our outputs. They keep JupyterLab's shortcuts away from their controls, and a button that
-// is replaced, as a guess's is, leaves the focus on no element at all.
+// Shift-Enter goes on, and Ctrl-S saves, after a click in one of our outputs. They keep JupyterLab's shortcuts away from their controls,
+// and a button that is replaced, as a guess's is, leaves the focus on no element at all.
 
 const TYPED_IN = 'textarea, [contenteditable], input:not([type=range], [type=radio], [type=checkbox])';
 
@@ -8,6 +8,13 @@ export function goOnFromOutputs(commands, tracker) {
   const outputOf = (target) => target.closest?.('.jp-OutputArea:has([class*="ds-"], distsys-live), .distsys-note');
   let touched = null;
   for (const type of ['pointerdown', 'focusin']) addEventListener(type, ({ target }) => { touched = outputOf(target); }, true);
+
+  addEventListener('keydown', (event) => {
+    const { key, shiftKey, ctrlKey, metaKey, altKey, target } = event;
+    if (key !== 's' || !(ctrlKey || metaKey) || shiftKey || altKey || !target.closest('.jp-Notebook [data-lm-suppress-shortcuts]')) return;
+    event.preventDefault();
+    commands.execute('docmanager:save');
+  }, true);
 
   addEventListener('keydown', (event) => {
     const { key, shiftKey, ctrlKey, metaKey, altKey, target } = event, notebook = tracker.currentWidget?.content;
