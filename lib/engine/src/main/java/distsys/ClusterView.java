@@ -93,6 +93,11 @@ public final class ClusterView extends Copyable<ClusterView> implements Shown {
         });
     }
 
+    /** For an engine whose runs come from elsewhere: {@code again} makes this trace once more, so that {@link #debug} works. */
+    public ClusterView replayedBy(Runnable again) {
+        return repeatable(true, again);
+    }
+
     /** Whether {@link #debug} works. */
     boolean hasCode() {
         return replay != null;

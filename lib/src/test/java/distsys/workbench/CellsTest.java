@@ -1,6 +1,7 @@
 package distsys.workbench;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -22,6 +23,27 @@ class CellsTest {
         assertEquals(List.of("Chatterbox", "Flood", "Ticking", "Spreader"), cells.nodes());
         String source = cells.source("Spreader");
         assertTrue(source.contains("class Spreader") && !source.contains("class Flood"), source);
+    }
+
+    @Test @DisplayName("may hold a node that extends Node through another class")
+    void indirect(@TempDir Path place) throws IOException {
+        Path lesson = Files.writeString(place.resolve("lesson.java"), """
+                // %%
+                abstract class Base<T extends Comparable<T>> extends Node<Base.Msg> {
+                    sealed interface Msg {}
+                    record Hello() implements Msg {}
+                }
+                class Bag extends ArrayList<String> {}
+                // This class is not abstract.
+                class Leaf extends Base<String> {
+                    @Override protected void receive(NodeId from, Msg msg) { }
+                }
+                """);
+        assertEquals("Cells$Leaf", NodeJar.build(lesson.toString(), place.resolve("node.jar"), ""));
+
+        Files.writeString(lesson, "// %%\nimport distsys.algo.replica.*;\nclass MyStore extends RaftReplica {}");
+        var refusal = assertThrows(IllegalArgumentException.class, () -> NodeJar.build(lesson.toString(), place.resolve("node.jar"), ""));
+        assertTrue(refusal.getMessage().endsWith("serve runs labs 46 and 60 as processes"), refusal.getMessage());
     }
 
     @Test @DisplayName("may use without an import what a cell may")

@@ -231,6 +231,7 @@ public final class Evaluation {
         jshell.onSnippetEvent(MADE::heard);
         jshell.onSnippetEvent(event -> DISCARDED.heard(jshell, event));
         Drafts.uses(MADE::used);
+        CellClasses.snippets(() -> jshell().snippets().filter(snippet -> jshell().status(snippet).isActive()).toList());
     }
 
     private static String comment(String type, String method) {

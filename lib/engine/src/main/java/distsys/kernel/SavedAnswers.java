@@ -2,16 +2,12 @@ package distsys.kernel;
 
 import distsys.judge.grade.CellClasses;
 import distsys.judge.grade.Drafts;
+import distsys.judge.grade.EarlierAnswer;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Exercises;
-import distsys.judge.grade.Stage;
 import distsys.judge.progress.Progress;
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
-import java.util.Arrays;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Optional;
 import jdk.jshell.Snippet;
 import org.dflib.jjava.jupyter.kernel.BaseKernel;
 
@@ -34,8 +30,7 @@ public final class SavedAnswers {
         String name = type.getSimpleName();
         if (!Drafts.why(name).isEmpty()) throw error("Your last version of " + name + " " + Drafts.why(name));
         Exercise earlier = Exercises.named(exercise);
-        Stage last = List.of(earlier.getClass().getAnnotationsByType(Stage.class)).getLast();
-        String saved = Progress.here().stages(exercise).getOrDefault(last.id(), "");
+        String saved = EarlierAnswer.source(Progress.here(), exercise);
         if (saved.isEmpty() || type.getSuperclass() != standIn) return type;
 
         String base = earlier.answer(), copy = name + "On" + base;
@@ -43,15 +38,11 @@ public final class SavedAnswers {
                 .orElseThrow(() -> error(name + " must be a top-level class of a cell."));
         define(base, saved, "Your saved " + base + " does not compile here. Move the helpers and imports that it needs into its cell, "
                 + "and run the check of " + earlier.title() + " again.");
-        Class<?> rebased = define(copy, renamed(renamed(source, name, copy), standIn.getSimpleName(), base),
+        Class<?> rebased = define(copy, EarlierAnswer.renamed(EarlierAnswer.renamed(source, name, copy), standIn.getSimpleName(), base),
                 name + " does not compile on top of " + base + ". If both use the same name for different things, rename one.");
-        refuseOverriddenHelpers(rebased, name);
+        Optional<String> clash = EarlierAnswer.overriddenHelper(rebased, name);
+        if (clash.isPresent()) throw error(clash.get());
         return rebased;
-    }
-
-    /** Also drops a package that precedes the name. */
-    private static String renamed(String source, String from, String to) {
-        return source.replaceAll("\\b(?:[a-z]+\\.)*" + Pattern.quote(from) + "\\b", Matcher.quoteReplacement(to));
     }
 
     @SuppressWarnings("removal") // we compile against JJava 1.0-a6, which does not have the replacement for evalRaw
@@ -67,19 +58,6 @@ public final class SavedAnswers {
         // Otherwise grading this class would save the calling cell as the learner's answer.
         CellClasses.defined(name, "", () -> type);
         return type;
-    }
-
-    /** The two classes were written separately, so a package-private method that both declare is an accident. */
-    private static void refuseOverriddenHelpers(Class<?> type, String name) {
-        for (Method helper : type.getSuperclass().getDeclaredMethods()) {
-            if ((helper.getModifiers() & (Modifier.PUBLIC | Modifier.PROTECTED | Modifier.PRIVATE | Modifier.STATIC)) != 0) continue;
-            for (Method own : type.getDeclaredMethods()) {
-                if (own.getName().equals(helper.getName()) && Arrays.equals(own.getParameterTypes(), helper.getParameterTypes())) {
-                    throw error("Rename the method " + own.getName() + " in " + name + ": it would override the one in "
-                            + type.getSuperclass().getSimpleName() + ".");
-                }
-            }
-        }
     }
 
     private static CellError error(String sentence) {

@@ -7,6 +7,15 @@ import java.util.Objects;
 /** What an engine offers to one node. Nodes reach it through the methods of {@link Node}; only engines implement it. */
 public interface Context {
 
+    /** A context that runs a real service also implements this, to decide when a replica takes snapshots. */
+    interface Compaction {
+        /** Whether a snapshot should follow this command. It is asked once for each that is applied. */
+        boolean isDue(int index, Object command);
+
+        /** The replica has taken or installed this snapshot, which is null if its service has none. */
+        void taken(int index, Object snapshot);
+    }
+
     /** The node's own id. */
     NodeId id();
 

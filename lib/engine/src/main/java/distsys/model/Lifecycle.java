@@ -63,6 +63,11 @@ public final class Lifecycle {
         return ++node.lastOperationNumber;
     }
 
+    /** Null unless the node runs as a real service, or in the replay of one. */
+    public static Context.Compaction compaction(Node<?> node) {
+        return node.context instanceof Context.Compaction compaction ? compaction : null;
+    }
+
     /** Whether an engine runs it. */
     public static boolean isAttached(Node<?> node) {
         return node.isAttached();

@@ -2,15 +2,22 @@ package distsys.workbench;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import distsys.judge.submissions.JavaFiles;
+import distsys.model.Node;
+import distsys.run.CellSources;
 import distsys.run.Imports;
+import distsys.run.tape.Source;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import jdk.jshell.JShell;
@@ -23,34 +30,62 @@ import jdk.jshell.TypeDeclSnippet;
  * The declarations in a notebook's cells, as one ordinary Java source. Only what the wanted class leans on is taken, by name: another
  * class in the notebook may be half written. Nothing is executed. Of a name declared twice the last declaration counts, as in the notebook.
  */
-final class Cells {
+public final class Cells {
 
     private static final Pattern MAGIC = Pattern.compile("(?m)^[ \\t]*%.*$"), WORD = Pattern.compile("[\\p{L}_$][\\p{L}\\p{N}_$]*");
-    private static final Pattern NODE = Pattern.compile("\\bclass\\s+([\\p{L}_$][\\p{L}\\p{N}_$]*)[^{]*\\bextends\\s+Node\\s*<");
+    private static final Pattern EXTENDS = Pattern.compile("\\bclass\\s+\\S+\\s+extends\\s+([\\p{L}\\p{N}_$.]+)");
+    private static final Pattern IMPORT = Pattern.compile("import\\s+(?:static\\s+)?([\\w.]+)\\.(\\w+|\\*)");
     private static final Pattern TYPE = Pattern.compile("\\b(?:class|record|enum|interface)\\s+([\\p{L}_$][\\p{L}\\p{N}_$]*)");
     private static final Pattern LESSON = Pattern.compile("(?m)^// %%.*$");
     /** The class around them all. */
-    static final String AROUND = "Cells";
+    public static final String AROUND = "Cells";
 
     /** A declaration, and where it stands. */
     private record Declaration(String name, String source, String where, int line) {}
 
     private final Map<String, Declaration> declarations = new LinkedHashMap<>();
+    private final Set<String> variables = new HashSet<>();
     private final List<String> imports = new ArrayList<>(Imports.lines());
     private final List<String> origins = new ArrayList<>();
-
-    private Cells() {}
+    private final List<Source> sources = new ArrayList<>();
 
     /** The cells of a notebook, or of a lesson's text. */
     static Cells read(Path file) throws IOException {
         var cells = new Cells();
-        List<String> sources = file.toString().endsWith(".ipynb") ? notebook(file) : List.of(LESSON.split(Files.readString(file)));
+        cells.add(file, "");
+        return cells;
+    }
+
+    /** The declarations that a kernel has evaluated. Lines are counted within each one. */
+    public static Cells of(List<Snippet> snippets) {
+        var cells = new Cells();
+        for (Snippet snippet : snippets) cells.take(snippet, name(snippet), 1);
+        return cells;
+    }
+
+    /** Adds a notebook, a lesson, or a Java file as one cell. Errors will begin with {@code label}, which may be empty. */
+    public void add(Path file, String label) throws IOException {
+        boolean isNotebook = file.toString().endsWith(".ipynb");
+        String text = isNotebook ? "" : JavaFiles.text(Files.readAllBytes(file));
+        if (isNotebook || isLesson(text)) {
+            String prefix = label.isEmpty() ? "cell " : label + ", cell ";
+            add(isNotebook ? notebook(file) : List.of(LESSON.split(text)), i -> prefix + (i + 1));
+        } else {
+            add(NodeJar.PACKAGE.matcher(text).replaceFirst(""), label);
+        }
+    }
+
+    /** Adds one cell. */
+    public void add(String cell, String label) {
+        add(List.of(cell), _ -> label);
+    }
+
+    private void add(List<String> cells, IntFunction<String> labels) {
         try (JShell shell = JShell.builder().executionEngine("local").build()) {
-            for (int i = 0; i < sources.size(); i++) {
-                cells.cell(shell.sourceCodeAnalysis(), MAGIC.matcher(sources.get(i)).replaceAll(""), "cell " + (i + 1));
+            for (int i = 0; i < cells.size(); i++) {
+                cell(shell.sourceCodeAnalysis(), MAGIC.matcher(cells.get(i)).replaceAll(""), labels.apply(i));
             }
         }
-        return cells;
     }
 
     /** Whether a Java file is made of cells, as lessons are. */
@@ -97,11 +132,12 @@ final class Cells {
     private void take(Snippet snippet, String where, int line) {
         String source = snippet.source();
         switch (snippet.kind()) {
-            case IMPORT -> imports.add(source);
-            case TYPE_DECL -> declare(((TypeDeclSnippet) snippet).name(), source, where, line);
-            case METHOD -> declare(name(snippet), source, where, line);
+            case IMPORT -> imports.add(CellSources.code(source).replaceAll("[\\s;]+", " ").strip() + ";");
+            case TYPE_DECL, METHOD -> declare(name(snippet), source, where, line);
             case VAR -> {
-                if (!source.strip().startsWith("var ")) declare(name(snippet), source, where, line);
+                if (CellSources.code(source).strip().startsWith("var ")) return;
+                declare(name(snippet), source, where, line);
+                variables.add(name(snippet));
             }
             case ERRONEOUS -> byName(source, where, line);                       // the compiler says what is wrong
             default -> { }
@@ -109,49 +145,116 @@ final class Cells {
     }
 
     private void declare(String name, String source, String where, int line) {
+        variables.remove(name);
         declarations.put(name, new Declaration(name, source, where, line));
     }
 
     /** Takes a statement that could not be analysed, if it names a type. */
     private void byName(String source, String where, int line) {
-        Matcher type = TYPE.matcher(source);
+        Matcher type = TYPE.matcher(CellSources.code(source));
         if (type.find()) declare(type.group(1), source, where, line);
     }
 
     private static String name(Snippet snippet) {
         return switch (snippet) {
+            case TypeDeclSnippet type -> type.name();
             case jdk.jshell.MethodSnippet m -> m.name();
             case jdk.jshell.VarSnippet v -> v.name();
             default -> "";
         };
     }
 
-    /** The classes that extend Node, in their order. */
-    List<String> nodes() {
-        var nodes = new ArrayList<String>();
-        for (Declaration d : declarations.values()) {
-            Matcher node = NODE.matcher(d.source());
-            if (node.find() && node.group(1).equals(d.name())) nodes.add(d.name());
+    /** The classes that extend Node, directly or through others, and are not abstract, in their order. */
+    public List<String> nodes() {
+        return declarations.keySet().stream().filter(name -> !header(name).matches("(?s).*\\babstract\\b.*")).filter(name -> {
+            List<String> ancestry = ancestry(name);
+            return ancestry.size() > 1 && isLibraryNode(superclass(ancestry.get(ancestry.size() - 2)));
+        }).toList();
+    }
+
+    /** The simple names of this class and its superclasses, up to the first one that no cell declares. */
+    public List<String> ancestry(String name) {
+        var names = new ArrayList<>(List.of(name));
+        for (String above = superclass(name); !above.isEmpty() && !names.contains(above); above = superclass(above)) {
+            names.add(above.substring(above.lastIndexOf('.') + 1));
         }
-        return nodes;
+        return names;
+    }
+
+    /** As it is written; empty if there is none, or if no cell declares this class. */
+    private String superclass(String name) {
+        Matcher found = EXTENDS.matcher(declarations.containsKey(name) ? header(name) : "");
+        return found.find() ? found.group(1) : "";
+    }
+
+    /** What precedes a declaration's body, without comments, annotations' arguments and type parameters. */
+    private String header(String name) {
+        String header = CellSources.code(text(name)).replaceAll("\\([^()]*\\)", " ").split("\\{", 2)[0];
+        for (String longer = ""; !header.equals(longer); header = header.replaceAll("<[^<>]*>", " ")) longer = header;
+        return header;
+    }
+
+    private boolean isLibraryNode(String name) {
+        var candidates = new ArrayList<>(List.of(name));
+        for (Matcher found = IMPORT.matcher(String.join("\n", imports)); found.find(); ) {
+            if (found.group(2).equals("*") || found.group(2).equals(name.split("\\.")[0])) candidates.add(found.group(1) + "." + name);
+        }
+        for (String candidate : candidates) {
+            String binaryName = candidate.replaceAll("(\\b[A-Z]\\w*)\\.", "$1\\$");
+            try {
+                if (Node.class.isAssignableFrom(Class.forName(binaryName, false, Cells.class.getClassLoader()))) return true;
+            } catch (ClassNotFoundException | LinkageError elsewhere) {
+                // Another import may have it.
+            }
+        }
+        return false;
+    }
+
+    /** @throws IllegalArgumentException if no cell declares this name */
+    public String text(String name) {
+        if (declarations.containsKey(name)) return declarations.get(name).source();
+        throw new IllegalArgumentException("there is no class " + name + " in the cells; there is " + String.join(", ", nodes()));
+    }
+
+    /** Gives a declaration another text, in the same place. */
+    public void replace(String name, String text) {
+        Declaration old = declarations.get(name);
+        declare(name, text, old.where(), old.line());
+    }
+
+    /** The declarations in the latest {@link #source}, for the debugger. */
+    public List<Source> sources() {
+        return List.copyOf(sources);
     }
 
     /** The source that holds this class and all it leans on. */
     String source(String wanted) {
-        if (!declarations.containsKey(wanted)) {
-            throw new IllegalArgumentException("there is no class " + wanted + " in the cells; there is " + String.join(", ", nodes()));
-        }
+        return source(wanted, Set.of());
+    }
+
+    /** The names of the top-level variables that have a declared type. */
+    Set<String> variables() {
+        return new HashSet<>(variables);
+    }
+
+    /** The source without these declarations. */
+    String source(String wanted, Set<String> omitted) {
         var needed = new LinkedHashSet<String>(List.of(wanted));
         for (var todo = new ArrayList<>(needed); !todo.isEmpty(); ) {
-            Matcher word = WORD.matcher(declarations.get(todo.removeLast()).source());
-            while (word.find()) if (declarations.containsKey(word.group()) && needed.add(word.group())) todo.add(word.group());
+            Matcher word = WORD.matcher(CellSources.code(text(todo.removeLast())));
+            while (word.find()) {
+                String name = word.group();
+                if (declarations.containsKey(name) && !omitted.contains(name) && needed.add(name)) todo.add(name);
+            }
         }
         var out = new StringBuilder();
         origins.clear();
+        sources.clear();
         for (String line : imports) line(out, line, "");
         line(out, "final class " + AROUND + " {", "");
         for (Declaration d : declarations.values()) {
             if (!needed.contains(d.name())) continue;
+            sources.add(new Source(d.name(), d.source(), d.line(), origins.size()));
             int number = d.line();
             boolean first = true;
             for (String line : d.source().split("\n", -1)) {

@@ -17,6 +17,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.regex.Matcher;
@@ -33,7 +36,7 @@ public final class NodeJar {
 
     private static final int NO = 1, WRONG_USE = 64;
 
-    private static final Pattern PACKAGE = Pattern.compile("(?m)^\\s*package\\s+[\\w.\\s]+;");
+    static final Pattern PACKAGE = Pattern.compile("(?m)^\\h*package\\s+[\\w.\\s]+;");
 
     private NodeJar() {}
 
@@ -75,6 +78,39 @@ public final class NodeJar {
         }
     }
 
+    /**
+     * Compiles one class of these cells with what it uses, and returns the class files by binary name.
+     *
+     * @throws IllegalArgumentException with the first error and its place
+     */
+    public static Map<String, byte[]> classFiles(Cells cells, String wanted) throws IOException {
+        Path classes = Files.createTempDirectory("node-classes");
+        try {
+            compileWithNeededVariables(cells, wanted, classes);
+            var files = new TreeMap<String, byte[]>();
+            try (Stream<Path> all = Files.list(classes)) {
+                for (Path file : all.toList()) files.put(file.getFileName().toString().replace(".class", ""), Files.readAllBytes(file));
+            }
+            return files;
+        } finally {
+            Folders.delete(classes);
+        }
+    }
+
+    /** A notebook's variable may merely share its name with a field, so it is included only once the compiler misses it. */
+    private static void compileWithNeededVariables(Cells cells, String wanted, Path classes) throws IOException {
+        Set<String> omitted = cells.variables();
+        while (true) {
+            try {
+                compile(Cells.AROUND + ".java", cells.source(wanted, omitted), classes, cells::origin);
+                return;
+            } catch (IllegalArgumentException error) {
+                Matcher missing = Pattern.compile("(?:symbol: +variable|: package) ([^\\s;.]+)").matcher(error.getMessage());
+                if (!missing.find() || !omitted.remove(missing.group(1))) throw error;
+            }
+        }
+    }
+
     private static String ofLibrary(String name) {
         try {
             Class<?> type = Class.forName(name);
@@ -92,10 +128,19 @@ public final class NodeJar {
             return only(classes, wanted, file);
         }
         Cells cells = Cells.read(file);
-        if (wanted.isEmpty() && cells.nodes().size() != 1) throw choice(cells.nodes(), file);
-        String name = wanted.isEmpty() ? cells.nodes().getFirst() : wanted;
+        String name = wanted.isEmpty() ? onlyNode(cells, file) : wanted;
         compile(Cells.AROUND + ".java", cells.source(name), classes, cells::origin);
+        LoopCounting.insert(classes, cells::origin);
         return only(classes, Cells.AROUND + "$" + name, file);
+    }
+
+    /** A notebook's only direct subclass of Node needs no name, even beside indirect ones: released commands rely on that. */
+    private static String onlyNode(Cells cells, Path file) {
+        List<String> nodes = cells.nodes();
+        List<String> direct = nodes.stream().filter(node -> cells.ancestry(node).get(1).equals("Node")).toList();
+        if (direct.size() == 1) return direct.getFirst();
+        if (nodes.size() == 1) return nodes.getFirst();
+        throw choice(nodes, file);
     }
 
     /** A file needs no imports for what a cell may use without any. One that imports everything itself is compiled as it stands. */
@@ -108,6 +153,7 @@ public final class NodeJar {
             int head = named.find() ? named.end() : 0;                              // on a line that is there, so that no other one moves
             compile(name, text.substring(0, head) + String.join(" ", Imports.lines()) + " " + text.substring(head), classes, origin);
         }
+        LoopCounting.insert(classes, origin::of);
     }
 
     private static IllegalArgumentException choice(List<String> nodes, Path file) {
@@ -129,10 +175,7 @@ public final class NodeJar {
             }
         };
         var options = List.of("-d", classes.toString(), "-cp", System.getProperty("java.class.path"), "-parameters", "-g", "-proc:none");
-        if (compiler.getTask(new StringWriter(), null, problems, options, null, List.of(source)).call()) {
-            LoopCounting.insert(classes, origin::of);
-            return;
-        }
+        if (compiler.getTask(new StringWriter(), null, problems, options, null, List.of(source)).call()) return;
         Diagnostic<?> first = problems.getDiagnostics().stream().filter(d -> d.getKind() == Diagnostic.Kind.ERROR).findFirst().orElseThrow();
         throw new IllegalArgumentException(origin.of(first.getLineNumber()) + ": " + first.getMessage(Locale.ROOT).strip().replaceAll("\\s*\n\\s*", "; "));
     }
@@ -159,6 +202,12 @@ public final class NodeJar {
     /** What a process needs of a node is told now, not when the first message comes. */
     private static void check(Class<?> type) {
         if (!Node.class.isAssignableFrom(type)) throw new IllegalArgumentException(type.getSimpleName() + " is no node; write class " + type.getSimpleName() + " extends Node<…>");
+        for (Class<?> above = type; above != Node.class; above = above.getSuperclass()) {
+            if (above.getName().equals("distsys.algo.replica.Replica")) {
+                throw new IllegalArgumentException(type.getSimpleName() + " is a Replica, whose clients do not speak Maelstrom's protocol; "
+                        + CourseCommand.of("serve") + " runs labs 46 and 60 as processes");
+            }
+        }
         Main.factory(cast(type));
         Codec.of(List.of(Codec.family(type)), _ -> null);
     }

@@ -1,8 +1,10 @@
 package distsys.judge.grade;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import jdk.jshell.Snippet;
 
 /** The classes that cells have defined, by name, so that a page can have one checked without compiling a call. Public for the kernel. */
 public final class CellClasses {
@@ -10,8 +12,19 @@ public final class CellClasses {
     private record Definition(String cell, Supplier<Class<?>> type) {}
 
     private static final Map<String, Definition> LATEST = new ConcurrentHashMap<>();
+    private static volatile Supplier<List<Snippet>> snippets = List::of;
 
     private CellClasses() {}
+
+    /** From now on, {@code active} answers {@link #snippets()}. */
+    public static void snippets(Supplier<List<Snippet>> active) {
+        snippets = active;
+    }
+
+    /** The snippets that are in force, oldest first; none outside a notebook. */
+    public static List<Snippet> snippets() {
+        return snippets.get();
+    }
 
     /**
      * @param cell the whole text of the cell, which may have other declarations that the class needs

@@ -37,7 +37,7 @@ import javax.tools.ToolProvider;
  * Java files that were handed in together, made ready to be read as the cells of a notebook are: so they get the same marks. JShell
  * knows no packages and compiles one class after another; what differs because of that is evened out here, and no line changes its number.
  */
-final class JavaFiles {
+public final class JavaFiles {
 
     /** What Windows writes that is not UTF-8. */
     private static final Charset WESTERN = Charset.forName("windows-1252");
@@ -175,7 +175,7 @@ final class JavaFiles {
     }
 
     /** With Unix line ends, whatever system and editor wrote it. */
-    static String text(byte[] bytes) {
+    public static String text(byte[] bytes) {
         return verbatim(bytes).replaceAll("\r\n?", "\n");
     }
 

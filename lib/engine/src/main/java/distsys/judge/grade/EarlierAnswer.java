@@ -1,0 +1,46 @@
+package distsys.judge.grade;
+
+import distsys.judge.progress.Progress;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The steps in putting a class on top of the learner's answer to an earlier exercise. */
+public final class EarlierAnswer {
+
+    private EarlierAnswer() {}
+
+    /** The last source that passed the final stage of an exercise; empty if there is none. */
+    public static String source(Progress progress, String exercise) {
+        Stage last = List.of(Exercises.named(exercise).getClass().getAnnotationsByType(Stage.class)).getLast();
+        return progress.stages(exercise).getOrDefault(last.id(), "");
+    }
+
+    /** Also drops a package that precedes the name. */
+    public static String renamed(String source, String from, String to) {
+        return source.replaceAll("\\b(?:[a-z]+\\.)*" + Pattern.quote(from) + "\\b", Matcher.quoteReplacement(to));
+    }
+
+    /**
+     * The two classes were written separately, so a package-private method that both declare is an accident.
+     *
+     * @param name what the learner calls {@code type}
+     * @return advice on the first such method
+     */
+    public static Optional<String> overriddenHelper(Class<?> type, String name) {
+        for (Method helper : type.getSuperclass().getDeclaredMethods()) {
+            if ((helper.getModifiers() & (Modifier.PUBLIC | Modifier.PROTECTED | Modifier.PRIVATE | Modifier.STATIC)) != 0) continue;
+            for (Method own : type.getDeclaredMethods()) {
+                if (own.getName().equals(helper.getName()) && Arrays.equals(own.getParameterTypes(), helper.getParameterTypes())) {
+                    return Optional.of("Rename the method " + own.getName() + " in " + name + ": it would override the one in "
+                            + type.getSuperclass().getSimpleName() + ".");
+                }
+            }
+        }
+        return Optional.empty();
+    }
+}
