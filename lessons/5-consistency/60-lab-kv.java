@@ -11,6 +11,7 @@ import static distsys.Lab.*;
 import distsys.algo.replica.*;
 import distsys.algo.replica.Calls.*;
 import distsys.run.Fault;
+import distsys.serve.*;
 
 lesson("60-lab-kv", "0.1")
 
@@ -601,6 +602,8 @@ publish(storePage("", onMyRaft(MyStore.class), 10),    // your name; random runs
 //
 // If a test fails, see the [table of symptoms](#All-the-faults-together). To find the faulty layer, replace `onMyRaft(MyStore.class)` with
 // `MyStore.class`. If the failure goes away, suspect your Raft: fix it in lab 46, pass part C there again, and rerun this cell.
+//
+// If you have twenty more minutes, [run your store as a real service](#Run-it-for-real), kill its processes, and debug what happened.
 
 // %% [markdown]
 // ## What to remember
@@ -646,6 +649,103 @@ publish(storePage("", onMyRaft(MyStore.class), 10),    // your name; random runs
 
 // %% [markdown]
 // ## Going further
+
+// %% [markdown]
+// ### Run it for real
+//
+// So far, the simulator has played the network, the disks and the clocks. Your classes never knew, because they only call `send`, `after`
+// and `disk()`. In the next twenty minutes, the same classes will run as three processes with sockets and files, and you will kill them.
+//
+// Here is a recording of such a run, with our Raft. It opens just as the leader is killed. Step forward: which server times out first?
+
+// %% tags=["recorded"]
+// Recorded: a real election, after the leader's process was killed
+RealRun.sample().title("The leader's process is killed, and another takes over")
+
+// %% [markdown]
+// The following cells need the installed course, because a browser tab cannot start processes. There, read their sample output instead.
+//
+// #### Write
+//
+// `Service.start` starts three servers with empty disks. As on your page, `onMyRaft` puts your store on your Raft. If you haven't written
+// `MyStore` yet, `myStoreOrNaive` picks the naive store of section 1. The first line of output says which classes are running.
+
+// %% jupyter={"source_hidden": true}
+// Helper: myStoreOrNaive(), which is MyStore once you have written it
+Class<?> myStoreOrNaive() {
+    var trial = cafe(MyStore::new).seed(78).run();
+    return trial.failed() && trial.failure().toString().contains("not written yet") ? Naive.class : MyStore.class;
+}
+
+// %% tags=["live"] sample="60-start"
+var service = Service.start(onMyRaft(myStoreOrNaive()));
+System.out.println(service);
+service.call("SET", "order", "tea")
+
+// %% [markdown]
+// The servers speak the protocol of Redis, a popular key-value store, whose `SET`, `APPEND` and `GET` become your `Put`, `Append` and
+// `Get`. Any server takes a command, numbers it, and retries until the leader has answered, as Ann's client did. `call` is all the client
+// you need. If you have `redis-cli`, `service.redisCli()` gives you the line to paste into a terminal.
+//
+// #### Kill the leader
+//
+// `kill` ends a process at once, like `kill -9`, so it cannot save anything or warn the others. Will the order survive?
+
+// %% tags=["live"] sample="60-kill-leader"
+String victim = service.leader();
+service.kill(victim);
+System.out.println("killed " + victim + "; now " + service.leader() + " leads");
+service.call("GET", "order")
+
+// %% [markdown]
+// The write was on a majority before you saw `OK`, so at least one survivor had it, and only a server that had it could win.
+//
+// #### Kill all three
+//
+// That read proved little about your disks, since the survivors still had the order in memory. Now nobody will.
+
+// %% tags=["live"] sample="60-kill-all"
+service.kill("n0", "n1", "n2");
+System.out.println(service.restart());
+service.call("GET", "order")
+
+// %% [markdown]
+// The process ids are new. Each server has read back what your Raft had synced, and your store has applied that log again. A Raft that
+// never calls `sync()` would answer `(nil)`: no such key.
+//
+// #### Find that election
+//
+// Each server has recorded its inputs: every message and timer, in order. Handlers are deterministic, so feeding them the same inputs
+// repeats the real run exactly. `stop` ends the processes and returns that recording. `check` replays it, and checks the clients' history.
+
+// %% tags=["live"] sample="60-check"
+var real = service.stop();
+System.out.println(real);
+real.check()
+
+// %% [markdown]
+// Which election followed your first kill? Usually it is the second in the list, but a slow machine can cause extra ones. Put its number
+// into the next cell.
+
+// %% tags=["live"]
+real.election(2).debug()
+
+// %% [markdown]
+// The debugger opens where the winner's timer fires. Step forward until a vote arrives, and find the line that makes it the leader. Then
+// step back to the crash: how long was there no leader? It is longer than your timeout, because real servers stretch all timers threefold,
+// or a pause of the JVM would look like a crash. (On our Raft, you see the messages and fields, but only the store's lines.)
+//
+// *Try it:* run the `Service.start` cell again, kill two servers, and send a `SET`. After the timeout, restart them, and read the key a few
+// times. Did the write happen?
+//
+// <details><summary>What you will see</summary>
+//
+// After ten seconds, the reply is `TIMEOUT`. Yet the value appears within a few seconds of the restart, because the surviving server kept
+// retrying. A timeout tells a client only that the outcome is unknown.
+// </details>
+//
+// These servers end with the kernel. For a service that keeps its data, save this notebook and run `./course serve` in a terminal.
+// [The manual](../../docs/serve.md) also shows how to spread it over three machines.
 
 // %% [markdown]
 // ### Other ways to get two coffees

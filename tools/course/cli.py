@@ -39,6 +39,7 @@ VERBS = {
     "similar": ("teaching.similar", "show which answers of a class resemble each other: docs/similar.md", False),
     "maelstrom": ("workbench.maelstrom", "run a workload on nodes, in any language or in the simulator", False),
     "node": ("workbench.node", "compile a node into a program that talks Maelstrom's protocol", False),
+    "serve": ("workbench.serve", "run your Raft and your store as a real service for Redis clients: docs/serve.md", False),
     "nbgrader": ("teaching.nbgrader", "nbgrader's own commands, for instructors: docs/instructors.md", True),
     "bench": ("checks.bench", "run a benchmark", True),
     "gallery": ("checks.gallery", "show how the wrong answers of a topic look to a learner: docs/failures.md", True),

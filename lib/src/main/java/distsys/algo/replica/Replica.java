@@ -1,5 +1,7 @@
 package distsys.algo.replica;
 
+import distsys.model.Context;
+import distsys.model.Lifecycle;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.trace.Canon;
@@ -34,7 +36,7 @@ public abstract class Replica<M> extends Node<Object> {
     /** What the servers agree on: a client's note. The client and its number make it different from all others. */
     public record Command(NodeId client, Note note) {}
 
-    /** The service is asked for a snapshot whenever so many more commands were applied. */
+    /** The service is asked for a snapshot whenever so many more commands were applied; on a real server, far less often. */
     protected static final int SNAPSHOT_EVERY = 8;
 
     /** What a server of the service says to itself, such as that work is done, set with {@link #after}: it comes to {@link #request}. */
@@ -86,6 +88,11 @@ public abstract class Replica<M> extends Node<Object> {
      * the service begins with nothing.
      */
     protected final void commit(int index, Object command) {
+        Context.Compaction compaction = Lifecycle.compaction(this);
+        if (compaction != null) {
+            commitQuietly(index, command, compaction);
+            return;
+        }
         log("committed " + index + ": " + (command instanceof Command c ? c.note().text() : Canon.text(command)));
         applied(index, command);
         Object snapshot = index % SNAPSHOT_EVERY == 0 ? snapshot() : null;
@@ -94,9 +101,20 @@ public abstract class Replica<M> extends Node<Object> {
         log("on disk: " + onDisk() + " characters");
     }
 
+    /** A real service cannot afford the log lines that the checks read, or a snapshot every few commands. */
+    private void commitQuietly(int index, Object command, Context.Compaction compaction) {
+        applied(index, command);
+        if (!compaction.isDue(index, command)) return;
+        Object snapshot = snapshot();
+        compaction.taken(index, snapshot);
+        if (snapshot != null) compact(index, snapshot);
+    }
+
     /** A snapshot takes the place of everything up to {@code index}: another server's, or after a restart this one's own. */
     protected final void install(int index, Object snapshot) {
-        log("installed " + index + ": " + Canon.text(snapshot));
+        Context.Compaction compaction = Lifecycle.compaction(this);
+        if (compaction != null) compaction.taken(index, snapshot);
+        else log("installed " + index + ": " + Canon.text(snapshot));
         waiting.headMap(index + 1).clear();
         restore(snapshot);
     }

@@ -1,0 +1,157 @@
+package distsys.serve.server;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import distsys.algo.replica.Calls.Answer;
+import distsys.algo.replica.Calls.Append;
+import distsys.algo.replica.Calls.Call;
+import distsys.algo.replica.Calls.Get;
+import distsys.algo.replica.Calls.Put;
+import distsys.algo.replica.Calls.Value;
+import java.security.MessageDigest;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** What one client's commands mean. docs/serve.md lists the differences from Redis. */
+final class Conversation {
+
+    /** In bytes. A snapshot holds a value once more for each session that read it last. */
+    private static final int MAX_VALUE = 64 << 10;
+    private static final String OK = "+OK";
+    private static final String NO_AUTH = "-NOAUTH Authentication required: set REDISCLI_AUTH from the service's password file.";
+    private static final String WRONG_PASSWORD = "-WRONGPASS invalid username-password pair";
+    private static final String TIMEOUT = "-TIMEOUT no reply in 10 s (is a majority running?); a write may still take effect";
+
+    /** The replicated store. */
+    interface Store {
+        /** Passes the answer to {@code then} later, or an empty one if none has come in time. */
+        void call(Call call, Consumer<Optional<Answer>> then);
+
+        boolean isFull();
+    }
+
+    private final Store store;
+    private final byte[] password;
+    private final Consumer<String> replies;
+    private boolean isAuthenticated;
+    private boolean isOver;
+    private int protocol = 2;
+
+    /** @param replies gets exactly one per command, without its final line end */
+    Conversation(Store store, String password, Consumer<String> replies) {
+        this.store = store;
+        this.password = password.getBytes(ISO_8859_1);
+        this.replies = replies;
+    }
+
+    boolean isAuthenticated() {
+        return isAuthenticated && !isOver;
+    }
+
+    /** Whether further commands must be ignored. */
+    boolean isOver() {
+        return isOver;
+    }
+
+    void end(String lastReply) {
+        isOver = true;
+        replies.accept(lastReply);
+    }
+
+    void execute(List<String> words) {
+        String command = words.isEmpty() ? "" : words.getFirst().toUpperCase(Locale.ROOT);
+        List<String> arguments = words.isEmpty() ? words : words.subList(1, words.size());
+        switch (command) {
+            case "AUTH" -> replies.accept(authenticate(arguments) ? OK : WRONG_PASSWORD);
+            case "HELLO" -> replies.accept(hello(arguments));
+            case "QUIT" -> end(OK);
+            // Libraries send a whole transaction at once, and its commands must not run one by one.
+            case "MULTI" -> end("-ERR this store has no transactions");
+            default -> {
+                if (isAuthenticated) execute(command, arguments);
+                else replies.accept(NO_AUTH);
+            }
+        }
+    }
+
+    private void execute(String command, List<String> arguments) {
+        if (command.equals("GET") && arguments.size() == 1) {
+            String nil = protocol == 3 ? "_" : "$-1";
+            read(arguments.getFirst(), value -> replies.accept(value.isEmpty() ? nil : Resp.bulk(value)));
+        } else if (command.equals("SET") && arguments.size() == 2) {
+            write(new Put(arguments.get(0), arguments.get(1)), OK);
+        } else if (command.equals("APPEND") && arguments.size() == 2) {
+            append(arguments.get(0), arguments.get(1));
+        } else {
+            replies.accept(withoutStore(command, arguments));
+        }
+    }
+
+    /** Client libraries send these when they connect. */
+    private static String withoutStore(String command, List<String> arguments) {
+        String first = arguments.isEmpty() ? "" : arguments.getFirst();
+        if (command.equals("PING") && arguments.size() <= 1) return arguments.isEmpty() ? "+PONG" : Resp.bulk(first);
+        if (command.equals("SELECT") && first.equals("0")) return OK;
+        if (command.equals("CLIENT") && first.matches("(?i)SETINFO|SETNAME")) return OK;
+        String problem = command.matches("GET|SET|APPEND") ? "wrong number of arguments" : "unknown command";
+        return "-ERR " + problem + "; this store has only GET key, SET key value and APPEND key value";
+    }
+
+    /** Redis returns the new length, which lab 60's {@code Done()} does not have, so this reads first. */
+    private void append(String key, String text) {
+        read(key, old -> {
+            int length = old.length() + text.length();
+            if (length > MAX_VALUE) replies.accept("-ERR a value may have at most 64 KB");
+            else write(new Append(key, text), ":" + length);
+        });
+    }
+
+    private void read(String key, Consumer<String> then) {
+        store.call(new Get(key), answer -> {
+            switch (answer.orElse(null)) {
+                case null -> replies.accept(TIMEOUT);
+                case Value(String value) -> then.accept(value == null ? "" : value);
+                default -> replies.accept("-ERR the store answered a Get without a Value");
+            }
+        });
+    }
+
+    private void write(Call call, String reply) {
+        if (store.isFull()) {
+            replies.accept("-OOM this server's log and snapshot exceed 16 MB, so it takes no more writes");
+            return;
+        }
+        store.call(call, answer -> replies.accept(answer.isPresent() ? reply : TIMEOUT));
+    }
+
+    /** {@code [username] password}: https://redis.io/commands/auth/. */
+    private boolean authenticate(List<String> arguments) {
+        boolean isRight = (arguments.size() == 1 || arguments.size() == 2 && arguments.getFirst().equals("default"))
+                && MessageDigest.isEqual(password, arguments.getLast().getBytes(ISO_8859_1));
+        isAuthenticated |= isRight;
+        return isRight;
+    }
+
+    /** {@code [protover [AUTH username password] [SETNAME clientname]]}: https://redis.io/commands/hello/. */
+    private String hello(List<String> arguments) {
+        if (!arguments.isEmpty() && !arguments.getFirst().matches("[23]")) return "-NOPROTO unsupported protocol version";
+        int at = 1;
+        while (at < arguments.size()) {
+            boolean isAuth = arguments.get(at).equalsIgnoreCase("AUTH");
+            int next = at + (isAuth ? 3 : 2);
+            if (next > arguments.size() || !isAuth && !arguments.get(at).equalsIgnoreCase("SETNAME")) {
+                return "-ERR syntax error in HELLO";
+            }
+            if (isAuth && !authenticate(arguments.subList(at + 1, next))) return WRONG_PASSWORD;
+            at = next;
+        }
+        if (!isAuthenticated) return NO_AUTH;
+        if (!arguments.isEmpty()) protocol = Integer.parseInt(arguments.getFirst());
+        return String.join("\r\n", protocol == 3 ? "%7" : "*14",
+                Resp.bulk("server"), Resp.bulk("distsys"), Resp.bulk("version"), Resp.bulk("0.1.0"),
+                Resp.bulk("proto"), ":" + protocol, Resp.bulk("id"), ":0", Resp.bulk("mode"), Resp.bulk("standalone"),
+                Resp.bulk("role"), Resp.bulk("master"), Resp.bulk("modules"), "*0");
+    }
+}

@@ -1,0 +1,67 @@
+package distsys.serve.wire;
+
+import distsys.trace.Immutable;
+import distsys.trace.copy.DeepCopy;
+import distsys.trace.records.RecordType;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Makes copies that the node cannot change any more. Unlike {@link DeepCopy}, it does not look inside
+ * the parts that a value shares with its previous version, such as all the old entries of a log.
+ */
+public final class Freezer {
+
+    private final Map<Class<?>, Object> lastMessages = new HashMap<>();
+    private Object snapshot;
+    private Object frozenSnapshot;
+
+    /** A snapshot never changes, by {@code Replica}'s contract, so one copy serves for every save. */
+    public void remember(Object latestSnapshot) {
+        snapshot = latestSnapshot;
+        frozenSnapshot = DeepCopy.of(latestSnapshot);
+    }
+
+    public Object message(Object message) {
+        Object frozen = freeze(message, lastMessages.get(message.getClass()));
+        lastMessages.put(message.getClass(), frozen);
+        return frozen;
+    }
+
+    /** @param before an earlier result, or null */
+    public Object freeze(Object value, Object before) {
+        if (value == before || value == null || Immutable.type(value.getClass())) return value;
+        if (value == snapshot) return frozenSnapshot;
+        return switch (Form.of(value)) {
+            case RECORD -> record(value, value.getClass().isInstance(before) ? before : null);
+            case LIST -> list(value, before, false);
+            case ARRAY_LIST -> value.getClass() == ArrayList.class ? list(value, before, true) : DeepCopy.of(value);
+            default -> Overlap.same(value, before) ? before : DeepCopy.of(value);
+        };
+    }
+
+    private Object record(Object value, Object before) {
+        var type = RecordType.of(value.getClass());
+        var parts = new Object[type.size()];
+        Arrays.setAll(parts, i -> freeze(type.get(value, i), before == null ? null : type.get(before, i)));
+        // Even if all parts are immutable: an accessor may have returned a copy of a live list.
+        return Decoder.make(type, parts);
+    }
+
+    private static Object list(Object value, Object before, boolean isMutable) {
+        Object[] elements = Overlap.elements(value);
+        Object[] old = Overlap.elements(before);
+        var kept = Overlap.of(elements, old);
+        boolean isFrozen = kept.isIdentical();
+        if (!isFrozen) System.arraycopy(old, kept.from(), elements, 0, kept.length());
+        for (int i = kept.length(); i < elements.length; i++) {
+            Object copy = DeepCopy.of(elements[i]);
+            isFrozen &= copy == elements[i];
+            elements[i] = copy;
+        }
+        if (isMutable) return new ArrayList<>(Arrays.asList(elements));
+        return isFrozen ? value : Decoder.immutableList(elements);
+    }
+}
