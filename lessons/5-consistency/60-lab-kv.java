@@ -692,6 +692,7 @@ service.call("SET", "order", "tea")
 // `kill` ends a process at once, like `kill -9`, so it cannot save anything or warn the others. Will the order survive?
 
 // %% tags=["live"] sample="60-kill-leader"
+service.restart();                         // in case you have killed one before
 String victim = service.leader();
 service.kill(victim);
 System.out.println("killed " + victim + "; now " + service.leader() + " leads");
@@ -735,8 +736,8 @@ real.election(2).debug()
 // step back to the crash: how long was there no leader? It is longer than your timeout, because real servers stretch all timers threefold,
 // or a pause of the JVM would look like a crash. (On our Raft, you see the messages and fields, but only the store's lines.)
 //
-// *Try it:* run the `Service.start` cell again, kill two servers, and send a `SET`. After the timeout, restart them, and read the key a few
-// times. Did the write happen?
+// *Try it:* run the `Service.start` cell again. Then, in a new cell, kill two servers and send a `SET`. After the timeout, call
+// `service.restart()`, wait a few seconds, and read the key. Did the write happen?
 //
 // <details><summary>What you will see</summary>
 //

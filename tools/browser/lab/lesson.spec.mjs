@@ -87,9 +87,10 @@ test('a lesson opens with its pictures and its route, without a kernel', async (
 });
 
 test('a cell gets the cells that it needs, as they now read', async ({ page, lab }) => {
-  const [real, user] = notebookOf(['int real = 6;', 'real * 7']).cells;
+  const added = notebookOf(['int real = 6;', 'real * 7', 'real = 0;', 'real + 1']).cells
+    .map((cell, at) => ({ ...cell, id: `added-${at}`, metadata: { tags: at % 2 ? [] : ['live'] } }));
   const cells = lesson.cells.filter(({ source }, at) => at < 6 || source.includes('MyCount'));
-  lab.write(PATH, { ...lesson, cells: [...cells, { ...real, id: 'real', metadata: { tags: ['live'] } }, { ...user, id: 'user' }] });
+  lab.write(PATH, { ...lesson, cells: [...cells, ...added] });
   await lab.open(PATH);
   const [answer, check, last] = [6, 7, cells.length + 1].map((index) => notebookCell(page, index)), note = check.locator('.distsys-note');
   const returning = (value) => `class MyCount implements MessageCount { public int perAddition() { return ${value}; } }`;
@@ -137,6 +138,12 @@ test('a cell gets the cells that it needs, as they now read', async ({ page, lab
     await run(last);
     await page.getByRole('button', { name: 'Run them first' }).click();
     await expect(last.locator('.jp-OutputArea-output')).toHaveText('42');
+  });
+
+  await test.step('it does not act on a real system that is running', async () => {
+    const later = notebookCell(page, cells.length + 3);
+    await run(later);
+    await expect(later.locator('.jp-OutputArea-output')).toHaveText('7');
   });
 });
 

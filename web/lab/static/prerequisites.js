@@ -84,9 +84,18 @@ class Prerequisites {
     if (!this.sent) sentTo.set(this.panel.sessionContext, { ledger: new Ledger(), imports: new Set(), skipped: new Map() });
   }
 
+  /** Once a real system runs, the learner decides what happens to it. So live cells are missing only if one's declaration is. */
+  needsLive(target, missing) {
+    const { plan } = this.analysis.get(target);
+    const uses = (cell, name) => (cell === target || !cell.isLive) && cell.source.split(/[^\p{L}\p{N}_$]+/u).includes(name);
+    const isUsedAfter = (cell, name) => plan.slice(plan.indexOf(cell) + 1).some((later) => uses(later, name));
+    return missing.some((cell) => cell.isLive && cell.parsed.names.some((name) => isUsedAfter(cell, name)));
+  }
+
   /** Promises those of the `needed` cells that the learner wants to run. */
   async agreed(target, needed) {
-    const missing = needed.filter((cell) => !CHECK.test(cell.source) && this.sent.skipped.get(cell) !== cell.source);
+    const wanted = needed.filter((cell) => !CHECK.test(cell.source) && this.sent.skipped.get(cell) !== cell.source);
+    const missing = this.needsLive(target, wanted) ? wanted : wanted.filter((cell) => !cell.isLive);
     const choice = missing.some(isCostly) ? await this.notes.ask(missing.filter(isCostly)) : 'all';
     if (choice && this.sent) return choice === 'all' ? missing : []; // the kernel may have died during the dialog
     this.generation++;

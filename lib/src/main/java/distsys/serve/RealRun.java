@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
@@ -39,12 +40,13 @@ public final class RealRun implements Shown {
     /** A server has called {@code leads(term)}. */
     public record Election(Duration time, String leader, int term) {
         @Override public String toString() {
-            return "at " + Times.text(time) + ", " + leader + " won term " + term;
+            return String.format(Locale.ROOT, "at %.3f s, %s won term %d", time.toNanos() / 1e9, leader, term);
         }
     }
 
     /** What a view shows around an election, in nanoseconds on the nodes' clocks. */
     private static final long BEFORE_TIMEOUT = 350_000_000, AFTER_WIN = 60_000_000;
+    private static final long RECENTLY = Duration.ofSeconds(15).toNanos();
     private static final int LISTED = 20;
 
     private final Survey survey;
@@ -80,7 +82,10 @@ public final class RealRun implements Shown {
         }
     }
 
-    /** The calls that the servers made for their clients, up to the first gap. An APPEND is a get and an append. */
+    /**
+     * The calls that the servers made for their clients, up to the first gap. An APPEND is a get and an append.
+     * A call lasts until the store has answered it, even if its client was told of a timeout before.
+     */
     public History history() {
         return survey.history();
     }
@@ -98,7 +103,7 @@ public final class RealRun implements Shown {
         if (answered() == 0) return cannotTell("No call was answered.");
         Checked checked = Lab.check(history(), Lab.linearizable(Lab.keyValue()));
         if (!checked.passes()) return checked;
-        return verdict(Verdict.PASS, checked.judgement().why() + " The replay reproduced all "
+        return verdict(Verdict.PASS, "Linearizable: " + Plural.of(history().operations().size(), "operation") + ". The replay reproduced all "
                 + Plural.of(replay.compared(), "message") + " that arrived from the servers.");
     }
 
@@ -147,7 +152,8 @@ public final class RealRun implements Shown {
                     + Plural.of(wins.size(), "election") + ", counted from 1. " + survey.gap()).strip());
         }
         Survey.Win win = wins.get(number - 1);
-        long from = Math.max(0, Math.min(win.crash() - AFTER_WIN, win.timeout() - BEFORE_TIMEOUT * survey.slow()));
+        long crash = win.time() - win.crash() < RECENTLY ? win.crash() : win.time();
+        long from = Math.max(0, Math.min(crash - AFTER_WIN, win.timeout() - BEFORE_TIMEOUT * survey.slow()));
         long to = win.time() + AFTER_WIN * survey.slow();
         Replayer.Result replay = replay(from, to);
         if (replay.isCutOff()) {                // under load, the clients' traffic crowds out the election
@@ -198,7 +204,9 @@ public final class RealRun implements Shown {
         lines.add("A real run of " + Times.text(survey.length()) + ", with " + Plural.of(answered(), "answered call")
                 + " and " + Plural.of(elections.size(), "election") + (elections.size() > LISTED ? ", ending with these." : "."));
         for (int i = Math.max(0, elections.size() - LISTED); i < elections.size(); i++) {
-            lines.add("  election " + (i + 1) + ": " + elections.get(i));
+            Survey.Win win = survey.wins().get(i);
+            String cause = win.crash() < win.time() ? ", after the leader " + elections.get(i - 1).leader() + " had gone down" : "";
+            lines.add("  election " + (i + 1) + ": " + elections.get(i) + cause);
         }
         survey.failures().stream().limit(LISTED).forEach(lines::add);
         if (!survey.gap().isEmpty()) lines.add(survey.gap());

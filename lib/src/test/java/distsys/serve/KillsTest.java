@@ -88,16 +88,22 @@ class KillsTest {
                 var isOver = new AtomicBoolean();
                 var clients = IntStream.range(0, CLIENTS)
                         .mapToObj(i -> Thread.ofPlatform().daemon().start(() -> write(servers, i % 3, progress, isOver))).toList();
-                assertTrue(progress.tryAcquire(writesPerRound + random.nextInt(100), 5, TimeUnit.MINUTES), () -> "" + servers.failure());
+                await(servers, progress, writesPerRound + random.nextInt(100));
                 int choice = kill < 2 ? kill : random.nextInt(5);
                 servers.kill(choice == 0 ? servers.servers() : List.of(choice <= 2 ? servers.leader() : random.nextInt(3)));
                 progress.drainPermits();
-                if (choice != 0) assertTrue(progress.tryAcquire(WRITES_PER_ROUND, 5, TimeUnit.MINUTES), () -> "" + servers.failure());
+                if (choice != 0) await(servers, progress, WRITES_PER_ROUND);
                 isOver.set(true);
                 for (Thread client : clients) client.join();
                 servers.start(servers.servers());
             }
             return readBack(servers);
+        }
+    }
+
+    private static void await(Supervisor servers, Semaphore progress, int writes) throws InterruptedException {
+        for (int i = 0; i < writes; i++) {
+            assertTrue(progress.tryAcquire(1, TimeUnit.MINUTES), () -> servers.failure().orElse("the writes have stalled"));
         }
     }
 

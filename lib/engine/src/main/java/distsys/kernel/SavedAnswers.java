@@ -36,7 +36,8 @@ public final class SavedAnswers {
         String base = earlier.answer(), copy = name + "On" + base;
         String source = Evaluation.jshell().types().filter(one -> one.name().equals(name)).map(Snippet::source).findFirst()
                 .orElseThrow(() -> error(name + " must be a top-level class of a cell."));
-        define(base, saved, "Your saved " + base + " does not compile here. Move the helpers and imports that it needs into its cell, "
+        define(base, EarlierAnswer.withoutClashes(saved, source),
+                "Your saved " + base + " does not compile here. Move the helpers and imports that it needs into its cell, "
                 + "and run the check of " + earlier.title() + " again.");
         Class<?> rebased = define(copy, EarlierAnswer.renamed(EarlierAnswer.renamed(source, name, copy), standIn.getSimpleName(), base),
                 name + " does not compile on top of " + base + ". If both use the same name for different things, rename one.");

@@ -73,6 +73,8 @@ public final class StoreCompiler {
             origin = "MyRaft is the last version that passed part C of lab 46.";
         }
         String lowest = ancestry.get(ancestry.size() - 2);
+        String stores = ancestry.subList(0, ancestry.size() - 1).stream().map(cells::text).collect(Collectors.joining("\n"));
+        cells.replace(RAFT, EarlierAnswer.withoutClashes(cells.text(RAFT), stores));
         cells.replace(lowest, EarlierAnswer.renamed(cells.text(lowest), STAND_IN, RAFT));
         Program program = of(cells, store);
         Class<?> moved = new LoadedProgram(program, false).store();

@@ -190,7 +190,7 @@ public final class Supervisor implements Closeable {
         if (leader >= 0) return leader;
         throw new IOException(failure().orElse(hasMajority.getAsBoolean()
                 ? "no server has called leads(term) within 30 s"
-                : "no leader can be elected while most servers are down; restart them"));
+                : "no leader can be elected while most servers are down; call restart() first"));
     }
 
     /** Why a server has stopped by itself, if one has. */

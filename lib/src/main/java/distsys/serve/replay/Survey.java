@@ -14,7 +14,6 @@ import distsys.serve.wire.Packet;
 import distsys.trace.History;
 import distsys.trace.Operation;
 import distsys.trace.Times;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -24,10 +23,8 @@ import java.util.Map;
 /** What the journals tell without running a handler. Times are in nanoseconds since the first server started. */
 public final class Survey {
 
-    private static final long RECENTLY = Duration.ofSeconds(15).toNanos();
-
     /**
-     * @param crash   when the previous leader crashed; the same as {@code time} unless that was recently
+     * @param crash   when the previous leader crashed; the same as {@code time} if it has not
      * @param timeout when the last of the winner's timers fired before it won
      */
     public record Win(long crash, long timeout, long time, int server, int term) {}
@@ -81,7 +78,7 @@ public final class Survey {
     private long leadersCrash() {
         if (wins.isEmpty()) return length;
         long crash = lastCrashes[wins.getLast().server()];
-        return crash >= Math.max(wins.getLast().time(), length - RECENTLY) ? crash : length;
+        return crash >= wins.getLast().time() ? crash : length;
     }
 
     private void invoke(NodeId client, ClientRequest request) {

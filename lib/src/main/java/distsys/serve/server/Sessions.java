@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * A pool of lab 60's clients, each lent to a Redis connection for one call. They keep the lab's contract
@@ -97,6 +98,8 @@ final class Sessions {
                 session.caller.then().accept(Optional.empty());
                 session.caller = null;
             }
+            // A leader without a majority would append these retries to its log for hours.
+            if (session.caller == null && !reachesMajority()) continue;
             if (session.retryAt <= now || !network.reaches(session.server)) {
                 if (session.server == presumedLeader) presumeNext();
                 send(session, now);
@@ -116,6 +119,10 @@ final class Sessions {
         return !waiting.isEmpty() && !idle.isEmpty();
     }
 
+    private boolean reachesMajority() {
+        return IntStream.range(0, config.peers().size()).filter(network::reaches).count() > config.peers().size() / 2;
+    }
+
     private void presumeNext() {
         presumedLeader = (presumedLeader + 1) % config.peers().size();
     }
@@ -124,8 +131,7 @@ final class Sessions {
         while (!network.reaches(presumedLeader)) presumeNext();         // a server always reaches itself
         session.server = presumedLeader;
         session.attempts++;
-        // A leader without a majority appends every retry to its log, so abandoned calls slow down.
-        session.retryAt = now + (session.caller == null ? TIMEOUT / 2 : RETRY * config.slow());
+        session.retryAt = now + RETRY * config.slow();
         network.request(session.id, session.server, session.request);
     }
 }

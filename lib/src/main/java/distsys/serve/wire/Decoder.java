@@ -4,9 +4,7 @@ import distsys.model.NodeId;
 import distsys.trace.Canon;
 import distsys.trace.Shortened;
 import distsys.trace.copy.DeepCopy;
-import distsys.trace.records.RecordType;
 import java.lang.reflect.Array;
-import java.lang.reflect.InvocationTargetException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -94,7 +92,8 @@ public final class Decoder {
             case DURATION -> Duration.ofSeconds(Buffer.readNumber(in), Buffer.readUpTo(in, 999_999_999));
             case ID -> id(in);
             case ENUM -> constant(type(in), Buffer.readText(in));
-            case RECORD -> record(in, before, depth + 1);
+            case RECORD, OBJECT -> record(in, form, before, depth + 1);
+            case STRING_BUILDER -> new StringBuilder(Buffer.readText(in));
             case OPTIONAL -> Optional.ofNullable(read(in, null, depth + 1));
             case ARRAY -> array(type(in), sequence(in, before, depth + 1));
             case LIST -> immutableList(sequence(in, before, depth + 1).toArray());
@@ -136,16 +135,16 @@ public final class Decoder {
         throw new IllegalArgumentException(Canon.name(type) + " has no constant " + Shortened.of(name, 80));
     }
 
-    private Object record(ByteBuffer in, Object before, int depth) {
+    private Object record(ByteBuffer in, Form form, Object before, int depth) {
         Class<?> named = type(in);
-        if (!named.isRecord()) throw new IllegalArgumentException(Canon.name(named) + " is not a record");
-        var type = RecordType.of(named);
+        if (Form.ofClass(named) != form) throw new IllegalArgumentException(Canon.name(named) + " is encoded in the wrong form");
+        var type = Struct.of(named);
         var parts = new Object[type.size()];
         for (int i = 0; i < parts.length; i++) {
             boolean hasEarlier = named.isInstance(before) && !type.type(i).isPrimitive();
             parts[i] = read(in, hasEarlier ? type.get(before, i) : null, depth);
         }
-        return make(type, parts);
+        return type.make(parts);
     }
 
     private List<Object> sequence(ByteBuffer in, Object before, int depth) {
@@ -180,13 +179,5 @@ public final class Decoder {
     /** Unlike {@code List.of}, it allows null. */
     static List<Object> immutableList(Object[] elements) {
         return Arrays.stream(elements).toList();
-    }
-
-    static Object make(RecordType type, Object[] parts) {
-        try {
-            return type.make(parts);
-        } catch (InvocationTargetException refused) {
-            throw new IllegalArgumentException("a record's constructor threw " + refused.getCause(), refused);
-        }
     }
 }

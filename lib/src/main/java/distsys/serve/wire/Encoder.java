@@ -1,8 +1,8 @@
 package distsys.serve.wire;
 
 import distsys.model.NodeId;
+import distsys.trace.Immutable;
 import distsys.trace.Plural;
-import distsys.trace.records.RecordType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -79,14 +79,14 @@ public final class Encoder {
             case BYTE, SHORT, INT, LONG -> out.number(((Number) value).longValue());
             case CHAR -> out.number((Character) value);
             case FLOAT, DOUBLE -> out.number(Double.doubleToLongBits(((Number) value).doubleValue()));
-            case TEXT -> out.text((String) value);
+            case TEXT, STRING_BUILDER -> out.text(value.toString());
             case DURATION -> out.number(((Duration) value).getSeconds()).number(((Duration) value).getNano());
             case ID -> out.number(((NodeId) value).index());
             case ENUM -> {
                 type(((Enum<?>) value).getDeclaringClass());
                 out.text(((Enum<?>) value).name());
             }
-            case RECORD -> record(value, value.getClass().isInstance(before) ? before : null, depth + 1);
+            case RECORD, OBJECT -> record(value, value.getClass().isInstance(before) ? before : null, depth + 1);
             case OPTIONAL -> write(((Optional<?>) value).orElse(null), null, depth + 1);
             case ARRAY -> {
                 type(value.getClass().componentType());
@@ -114,7 +114,7 @@ public final class Encoder {
 
     private void record(Object value, Object before, int depth) {
         type(value.getClass());
-        var type = RecordType.of(value.getClass());
+        var type = Struct.of(value.getClass());
         for (int i = 0; i < type.size(); i++) {
             Object part = type.get(value, i);
             boolean isPrimitive = type.type(i).isPrimitive();
@@ -124,7 +124,7 @@ public final class Encoder {
     }
 
     /** Otherwise the mistake would show only after a restart, when it is too late for the data. */
-    private static void requireReadable(Object part, RecordType type, int component) {
+    private static void requireReadable(Object part, Struct type, int component) {
         Form form = Form.of(part);
         if (form.isContainer() && !type.type(component).isAssignableFrom(form.type)) {
             throw new IllegalArgumentException("for a real server, declare the component "
@@ -159,6 +159,7 @@ public final class Encoder {
         Form form = Form.of(map);
         if (form != Form.of(before)) return false;
         Set<?> oldKeys = ((Map<?, ?>) before).keySet();
+        if (!oldKeys.stream().allMatch(Immutable::is)) return false;        // a decoded copy of such a key may not equal it
         if (form == Form.MAP) return map.keySet().containsAll(oldKeys);
         Iterator<?> keys = map.keySet().iterator();
         for (Object oldKey : oldKeys) {

@@ -1,5 +1,6 @@
 package distsys.serve.wire;
 
+import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.trace.Canon;
 import java.time.Duration;
@@ -26,7 +27,8 @@ enum Form {
     RECORD(Record.class), OPTIONAL(Optional.class), ARRAY(Void.class),
     LIST(List.class), LINKED_LIST(LinkedList.class), ARRAY_LIST(ArrayList.class), DEQUE(ArrayDeque.class),
     SET(Set.class), TREE_SET(TreeSet.class), LINKED_SET(LinkedHashSet.class),
-    MAP(Map.class), TREE_MAP(TreeMap.class), LINKED_MAP(LinkedHashMap.class);
+    MAP(Map.class), TREE_MAP(TreeMap.class), LINKED_MAP(LinkedHashMap.class),
+    OBJECT(Void.class), STRING_BUILDER(StringBuilder.class);
 
     static final List<Form> ALL = List.of(values());
 
@@ -48,12 +50,16 @@ enum Form {
         return value == null ? NULL : BY_CLASS.get(value.getClass());
     }
 
+    static Form ofClass(Class<?> type) {
+        return BY_CLASS.get(type);
+    }
+
     boolean isContainer() {
         return compareTo(LIST) >= 0 && compareTo(LINKED_MAP) <= 0;
     }
 
     boolean isMutable() {
-        return this == ARRAY || isContainer() && !type.isInterface();
+        return this == ARRAY || this == OBJECT || this == STRING_BUILDER || isContainer() && !type.isInterface();
     }
 
     private static Form find(Class<?> type) {
@@ -63,6 +69,10 @@ enum Form {
         for (Form form : ALL) {
             if (form.isContainer() && (!isOfJdk || isImmutable == form.isMutable())) continue;
             if (form.accepted().isAssignableFrom(type)) return form;
+        }
+        if (Struct.isPlain(type)) return OBJECT;
+        if (Node.class.isAssignableFrom(type)) {
+            throw new IllegalArgumentException("a real server cannot send or save a node; if an inner class holds it, make that static");
         }
         throw new IllegalArgumentException("a real server cannot send or save the class " + Canon.name(type)
                 + "; use records of numbers, strings, enums, ids, lists, sets and maps");

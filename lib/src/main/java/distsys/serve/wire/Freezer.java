@@ -2,7 +2,6 @@ package distsys.serve.wire;
 
 import distsys.trace.Immutable;
 import distsys.trace.copy.DeepCopy;
-import distsys.trace.records.RecordType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -35,7 +34,7 @@ public final class Freezer {
         if (value == before || value == null || Immutable.type(value.getClass())) return value;
         if (value == snapshot) return frozenSnapshot;
         return switch (Form.of(value)) {
-            case RECORD -> record(value, value.getClass().isInstance(before) ? before : null);
+            case RECORD, OBJECT -> record(value, value.getClass().isInstance(before) ? before : null);
             case LIST -> list(value, before, false);
             case ARRAY_LIST -> value.getClass() == ArrayList.class ? list(value, before, true) : DeepCopy.of(value);
             default -> Overlap.same(value, before) ? before : DeepCopy.of(value);
@@ -43,11 +42,15 @@ public final class Freezer {
     }
 
     private Object record(Object value, Object before) {
-        var type = RecordType.of(value.getClass());
+        var type = Struct.of(value.getClass());
         var parts = new Object[type.size()];
-        Arrays.setAll(parts, i -> freeze(type.get(value, i), before == null ? null : type.get(before, i)));
-        // Even if all parts are immutable: an accessor may have returned a copy of a live list.
-        return Decoder.make(type, parts);
+        boolean isFrozen = value instanceof Record;
+        for (int i = 0; i < parts.length; i++) {
+            Object part = type.get(value, i);
+            parts[i] = freeze(part, before == null ? null : type.get(before, i));
+            isFrozen &= parts[i] == part;
+        }
+        return isFrozen ? value : type.make(parts);
     }
 
     private static Object list(Object value, Object before, boolean isMutable) {

@@ -2,7 +2,6 @@ package distsys.serve.wire;
 
 import distsys.model.NodeId;
 import distsys.trace.Shortened;
-import distsys.trace.records.RecordType;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -17,21 +16,21 @@ public final class KnownTypes {
 
     private final Map<String, Class<?>> byShape = new HashMap<>();
 
-    /** Allows the records and enums among these classes, and those nested in them. */
+    /** Allows the records, enums and plain data classes among these classes, and those nested in them. */
     public KnownTypes(Collection<Class<?>> classes) {
         ARRAY_ELEMENTS.forEach(type -> byShape.put(shape(type), type));
         classes.forEach(this::allow);
     }
 
     private void allow(Class<?> type) {
-        if (type.isRecord() || type.isEnum()) byShape.put(shape(type), type);
+        if (type.isRecord() || type.isEnum() || Struct.isPlain(type)) byShape.put(shape(type), type);
         for (Class<?> nested : type.getDeclaredClasses()) allow(nested);
     }
 
     /** Includes a record's components, so that data is never read into a record that was edited. */
     static String shape(Class<?> type) {
         String name = type.getName().replaceFirst("^Cells\\$", "").replace('$', '.');
-        return type.isRecord() ? name + "(" + String.join(", ", RecordType.of(type).names()) + ")" : name;
+        return type.isRecord() || Struct.isPlain(type) ? name + "(" + String.join(", ", Struct.of(type).names()) + ")" : name;
     }
 
     Class<?> named(String shape) {

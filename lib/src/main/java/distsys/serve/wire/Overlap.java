@@ -1,6 +1,5 @@
 package distsys.serve.wire;
 
-import distsys.trace.records.RecordType;
 import java.lang.reflect.Array;
 import java.util.Arrays;
 import java.util.Collection;
@@ -52,8 +51,9 @@ record Overlap(int from, int length, boolean isIdentical) {
         Form form = Form.of(one);
         if (form != Form.of(other)) return false;
         return switch (form) {
-            case RECORD -> one.getClass() == other.getClass() && sameComponents(one, other);
+            case RECORD, OBJECT -> one.getClass() == other.getClass() && sameComponents(one, other);
             case ARRAY -> one.getClass() == other.getClass() && allSame(elements(one), elements(other));
+            case STRING_BUILDER -> one.toString().equals(other.toString());
             case OPTIONAL -> same(((Optional<?>) one).orElse(null), ((Optional<?>) other).orElse(null));
             case MAP, TREE_MAP, LINKED_MAP -> sameEntries((Map<?, ?>) one, (Map<?, ?>) other);
             default -> form.isContainer()
@@ -63,7 +63,7 @@ record Overlap(int from, int length, boolean isIdentical) {
     }
 
     private static boolean sameComponents(Object one, Object other) {
-        var type = RecordType.of(one.getClass());
+        var type = Struct.of(one.getClass());
         for (int i = 0; i < type.size(); i++) {
             if (!same(type.get(one, i), type.get(other, i))) return false;
         }

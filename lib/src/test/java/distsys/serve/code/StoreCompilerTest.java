@@ -34,7 +34,8 @@ class StoreCompilerTest {
 
     @Test void usesTheSavedRaftAndSaysSo() throws IOException {
         assertEquals("MyStore on the course's Raft. No MyRaft has passed part C of lab 46 yet.", describe(Stores.store()));
-        Progress.at(place).passed("46-raft-persistence", List.of("idle"), Stores.raft());
+        String raft = Stores.edited(Stores.raft(), "AppendEntries", "Append");          // the name of one of the store's calls
+        Progress.at(place).passed("46-raft-persistence", List.of("idle"), raft);
         assertEquals("MyStore on your MyRaft. MyRaft is the last version that passed part C of lab 46.",
                 describe("package mine;\n" + Stores.store()));
         refuses(Stores.edited(Stores.store(), "Answer carryOut", "void save() {}\nAnswer carryOut"), "Rename the method save");

@@ -53,6 +53,11 @@ class EncoderTest {
         }
     }
 
+    static final class State {
+        final StringBuilder text = new StringBuilder();
+        int term;
+    }
+
     record Odd(java.util.Vector<String> log) {}
 
     private static final KnownTypes TYPES = new KnownTypes(List.of(EncoderTest.class, ValueCorpus.class));
@@ -136,6 +141,16 @@ class EncoderTest {
         assertEquals(new Guarded(log), pipe.pass(new Guarded(log)));
     }
 
+    @Test void followsAMutableObject() {
+        var pipe = new Pipe();
+        var state = new State();
+        for (state.term = 1; state.term <= 3; state.term++) {
+            state.text.append("x");
+            var back = (State) ((Entry) pipe.pass(new Entry(0, state))).command();
+            assertEquals(state.term + " " + state.text, back.term + " " + back.text);
+        }
+    }
+
     @Test void refusesWhatWouldNotComeBack() {
         Object deep = "x";
         for (int i = 0; i < 70; i++) deep = List.of(deep);
@@ -157,7 +172,9 @@ class EncoderTest {
 
     @Test @Timeout(600) void survivesFuzzing() throws IOException {
         for (int seed : new int[] {3, 5, 6}) {
-            Fuzz.mutations(Fuzz.bytes(edit(seed, 30).all.view()), IllegalArgumentException.class, in -> {
+            Pipe pipe = edit(seed, 30);
+            pipe.pass(new State());
+            Fuzz.mutations(Fuzz.bytes(pipe.all.view()), IllegalArgumentException.class, in -> {
                 var decoder = new Decoder(TYPES);
                 while (in.hasRemaining()) decoder.packet(in);
             });

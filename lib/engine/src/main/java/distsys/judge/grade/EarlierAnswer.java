@@ -1,6 +1,7 @@
 package distsys.judge.grade;
 
 import distsys.judge.progress.Progress;
+import distsys.run.CellSources;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
@@ -23,6 +24,22 @@ public final class EarlierAnswer {
     /** Also drops a package that precedes the name. */
     public static String renamed(String source, String from, String to) {
         return source.replaceAll("\\b(?:[a-z]+\\.)*" + Pattern.quote(from) + "\\b", Matcher.quoteReplacement(to));
+    }
+
+    /**
+     * The earlier answer, with a prefix on each of its records that would hide a type which the later class imports.
+     * A Raft may well call a message {@code Append}, which is also one of the store's calls.
+     */
+    public static String withoutClashes(String earlier, String later) {
+        String result = earlier;
+        String code = CellSources.code(later);
+        for (Matcher found = Pattern.compile("\\brecord\\s+([A-Z]\\w*)").matcher(CellSources.code(earlier)); found.find(); ) {
+            String name = "\\b" + found.group(1) + "\\b";
+            boolean isImported = Pattern.compile("(?<!\\.)" + name).matcher(code).find()
+                    && !Pattern.compile("\\b(?:class|record|enum|interface)\\s+" + name).matcher(code).find();
+            if (isImported) result = result.replaceAll("(?<!Map\\.)" + name, "My$0");
+        }
+        return result;
     }
 
     /**

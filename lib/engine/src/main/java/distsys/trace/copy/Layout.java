@@ -55,12 +55,12 @@ public final class Layout {
     }
 
     /** For a record, in the order of its components. */
-    List<Field> fields() {
+    public List<Field> fields() {
         return fields;
     }
 
     /** The class itself or its nearest superclass that belongs to the JDK, whose fields are closed to us. */
-    Class<?> jdkBase() {
+    public Class<?> jdkBase() {
         return jdkBase;
     }
 
@@ -109,7 +109,7 @@ public final class Layout {
         }
     }
 
-    static Object get(Field field, Object owner) {
+    public static Object get(Field field, Object owner) {
         try {
             return field.get(owner);
         } catch (IllegalAccessException e) {
@@ -117,7 +117,7 @@ public final class Layout {
         }
     }
 
-    static void set(Field field, Object owner, Object content) {
+    public static void set(Field field, Object owner, Object content) {
         try {
             field.set(owner, content);
         } catch (IllegalAccessException e) {
