@@ -663,7 +663,7 @@ publish(storePage("", onMyRaft(MyStore.class), 10),    // your name; random runs
 RealRun.sample().title("The leader's process is killed, and another takes over")
 
 // %% [markdown]
-// The following cells need the installed course, because a browser tab cannot start processes. There, read their sample output instead.
+// The following cells need the installed course, because a browser tab cannot start processes. On the website, read their sample output.
 //
 // #### Write
 //
@@ -685,7 +685,8 @@ service.call("SET", "order", "tea")
 // %% [markdown]
 // The servers speak the protocol of Redis, a popular key-value store, whose `SET`, `APPEND` and `GET` become your `Put`, `Append` and
 // `Get`. Any server takes a command, numbers it, and retries until the leader has answered, as Ann's client did. `call` is all the client
-// you need. If you have `redis-cli`, `service.redisCli()` gives you the line to paste into a terminal.
+// you need. If you have `redis-cli`, `service.redisCli()` gives you the line to paste into a terminal. (`APPEND` must return the new
+// length, so it sends a `Get` first, and you will see two log entries.)
 //
 // #### Kill the leader
 //
@@ -734,7 +735,8 @@ real.election(2).debug()
 // %% [markdown]
 // The debugger opens where the winner's timer fires. Step forward until a vote arrives, and find the line that makes it the leader. Then
 // step back to the crash: how long was there no leader? It is longer than your timeout, because real servers stretch all timers threefold,
-// or a pause of the JVM would look like a crash. (On our Raft, you see the messages and fields, but only the store's lines.)
+// or a pause of the JVM would look like a crash. (Our own Raft's lines are not shown, so with it the debugger may open at another step.
+// Follow the roles on the servers' cards instead.)
 //
 // *Try it:* run the `Service.start` cell again. Then, in a new cell, kill two servers and send a `SET`. After the timeout, call
 // `service.restart()`, wait a few seconds, and read the key. Did the write happen?

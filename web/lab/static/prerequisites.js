@@ -87,7 +87,8 @@ class Prerequisites {
   /** Once a real system runs, the learner decides what happens to it. So live cells are missing only if one's declaration is. */
   needsLive(target, missing) {
     const { plan } = this.analysis.get(target);
-    const uses = (cell, name) => (cell === target || !cell.isLive) && cell.source.split(/[^\p{L}\p{N}_$]+/u).includes(name);
+    const uses = (cell, name) => (cell === target || !cell.isLive) && !cell.parsed.names.includes(name)
+      && this.analysis.get(cell).reads.has(name) && cell.source.split(/[^\p{L}\p{N}_$]+/u).includes(name);
     const isUsedAfter = (cell, name) => plan.slice(plan.indexOf(cell) + 1).some((later) => uses(later, name));
     return missing.some((cell) => cell.isLive && cell.parsed.names.some((name) => isUsedAfter(cell, name)));
   }

@@ -15,10 +15,10 @@ import distsys.run.world.Blame;
 import distsys.serve.files.Input;
 import distsys.serve.wire.Freezer;
 import distsys.serve.wire.Ids;
+import distsys.serve.wire.Struct;
 import distsys.trace.Canon;
 import distsys.trace.Shortened;
 import distsys.trace.copy.DeepCopy;
-import distsys.trace.records.RecordType;
 import distsys.workbench.Cells;
 import java.time.Duration;
 import java.util.Collection;
@@ -139,12 +139,12 @@ public abstract class Host implements Context, Context.Compaction, Disk {
         }
     }
 
-    /** Adds up the weights of all that a value holds in its records and collections. */
+    /** Adds up the weights of all that a value holds in its fields and collections. */
     private static int sum(Object value, ToIntFunction<Object> weight) {
         return switch (value) {
             case Collection<?> elements -> elements.stream().mapToInt(element -> sum(element, weight)).sum();
-            case Record whole -> {
-                var type = RecordType.of(whole.getClass());
+            case Object whole when whole instanceof Record || Struct.isPlain(whole.getClass()) -> {
+                var type = Struct.of(whole.getClass());
                 int total = 0;
                 for (int i = 0; i < type.size(); i++) total += sum(type.get(whole, i), weight);
                 yield total;

@@ -29,7 +29,7 @@ public record ServiceFolder(Path path) {
     static final String START_OVER = "erase the whole cluster's data with --reset";
     /** Marks the folder as ours. Whoever runs the whole cluster locks this file. */
     private static final String MARK = "distsys-service";
-    private static final String LOCAL = "local";
+    private static final String LOCAL = ", local";
     private static final String KEY = "peers.key";
 
     public ServiceFolder {
@@ -125,13 +125,15 @@ public record ServiceFolder(Path path) {
     public void enroll(Config config, boolean isLocal) throws IOException {
         Path home = Files.createDirectories(server(config.index()));
         Path file = home.resolve("cluster");
-        String cluster = isLocal ? LOCAL : config.peers().size() + " servers, key " + Arrays.hashCode(Files.readAllBytes(key()));
-        if (!Files.exists(home.resolve("disk")) || !Files.exists(file)) {
+        String members = config.peers().size() + " servers, key " + Arrays.hashCode(Files.readAllBytes(key()));
+        String cluster = isLocal ? members + LOCAL : members;
+        // A start that fails on a wrong address or key leaves no journal, and must not tie the folder down.
+        if (Journal.files(home).isEmpty() || !Files.exists(file)) {
             replace(file, cluster.getBytes(UTF_8));
             return;
         }
         String known = Files.readString(file, ISO_8859_1);
-        if (known.equals(cluster) || known.equals(LOCAL) && Config.load(this, config.index()).equals(Optional.of(config))) return;
+        if (known.equals(cluster) || known.equals(members + LOCAL) && Config.load(this, config.index()).equals(Optional.of(config))) return;
         throw new IOException(home + " holds the data of another cluster; choose a new folder with --data, or " + START_OVER);
     }
 

@@ -33,6 +33,7 @@ public final class Decoder {
     private final Map<Class<?>, Object> lastMessages = new HashMap<>();
     /** A cache, since building an id's name costs more than decoding a small message. */
     private final NodeId[] ids = new NodeId[Ids.MAX_SERVERS * Ids.SESSIONS * 2 - 1];
+    private final List<String> longTexts = new ArrayList<>();
     private long lastStamp;
     private boolean hasMutableValues;
 
@@ -61,6 +62,7 @@ public final class Decoder {
 
     /** The result must not be changed, because later values share its parts: see {@link #detach}. */
     public Object value(ByteBuffer in, Object before) {
+        longTexts.clear();
         try {
             return read(in, before, 0);
         } catch (ClassCastException | NullPointerException refused) {       // by a sorted or immutable collection
@@ -88,7 +90,8 @@ public final class Decoder {
             case LONG -> Buffer.readNumber(in);
             case FLOAT -> (float) Double.longBitsToDouble(Buffer.readNumber(in));
             case DOUBLE -> Double.longBitsToDouble(Buffer.readNumber(in));
-            case TEXT -> Buffer.readText(in);
+            case TEXT -> text(in);
+            case REPEATED_TEXT -> longTexts.get(Buffer.readUpTo(in, longTexts.size() - 1));
             case DURATION -> Duration.ofSeconds(Buffer.readNumber(in), Buffer.readUpTo(in, 999_999_999));
             case ID -> id(in);
             case ENUM -> constant(type(in), Buffer.readText(in));
@@ -107,6 +110,12 @@ public final class Decoder {
             case TREE_MAP -> map(in, new TreeMap<>(), before, depth + 1);
             case LINKED_MAP -> map(in, new LinkedHashMap<>(), before, depth + 1);
         };
+    }
+
+    private String text(ByteBuffer in) {
+        String text = Buffer.readText(in);
+        if (text.length() >= Encoder.LONG_TEXT) longTexts.add(text);
+        return text;
     }
 
     private NodeId id(ByteBuffer in) {

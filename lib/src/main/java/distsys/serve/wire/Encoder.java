@@ -25,11 +25,14 @@ public final class Encoder {
 
     static final int MAX_DEPTH = 64;
     static final int MAX_ELEMENTS = 4_000_000;
+    /** Such a string is written once per value. A snapshot holds it again for each session that read it last. */
+    static final int LONG_TEXT = 256;
 
     private final KnownTypes types;
     private final Buffer out;
     private final Map<Class<?>, Integer> typeNumbers = new HashMap<>();
     private final Map<Class<?>, Object> lastMessages = new HashMap<>();
+    private final Map<Object, Integer> longTexts = new HashMap<>();
     private long lastStamp;
 
     public Encoder(KnownTypes types, Buffer out) {
@@ -56,6 +59,7 @@ public final class Encoder {
 
     /** @param before null, or an earlier value, whose decoded form the reader must supply */
     public void value(Object value, Object before) {
+        longTexts.clear();
         write(value, before, 0);
         requireRoom();
     }
@@ -72,6 +76,10 @@ public final class Encoder {
         }
         requireRoom();
         Form form = value == before ? Form.UNCHANGED : Form.of(value);
+        if (form == Form.TEXT && ((String) value).length() >= LONG_TEXT
+                && longTexts.putIfAbsent(value, longTexts.size()) != null) {
+            form = Form.REPEATED_TEXT;
+        }
         out.number(form.ordinal());
         switch (form) {
             case UNCHANGED, NULL -> { }
@@ -80,6 +88,7 @@ public final class Encoder {
             case CHAR -> out.number((Character) value);
             case FLOAT, DOUBLE -> out.number(Double.doubleToLongBits(((Number) value).doubleValue()));
             case TEXT, STRING_BUILDER -> out.text(value.toString());
+            case REPEATED_TEXT -> out.number(longTexts.get(value));
             case DURATION -> out.number(((Duration) value).getSeconds()).number(((Duration) value).getNano());
             case ID -> out.number(((NodeId) value).index());
             case ENUM -> {

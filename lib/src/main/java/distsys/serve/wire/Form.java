@@ -28,7 +28,7 @@ enum Form {
     LIST(List.class), LINKED_LIST(LinkedList.class), ARRAY_LIST(ArrayList.class), DEQUE(ArrayDeque.class),
     SET(Set.class), TREE_SET(TreeSet.class), LINKED_SET(LinkedHashSet.class),
     MAP(Map.class), TREE_MAP(TreeMap.class), LINKED_MAP(LinkedHashMap.class),
-    OBJECT(Void.class), STRING_BUILDER(StringBuilder.class);
+    OBJECT(Void.class), STRING_BUILDER(StringBuilder.class), REPEATED_TEXT(Void.class);
 
     static final List<Form> ALL = List.of(values());
 

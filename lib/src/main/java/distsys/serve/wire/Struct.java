@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The parts of a record, or the fields of an ordinary class. */
-final class Struct {
+public final class Struct {
 
     private static final ClassValue<Struct> KNOWN = new ClassValue<>() {
         @Override protected Struct computeValue(Class<?> type) {
@@ -28,17 +28,17 @@ final class Struct {
                 .toArray(Field[]::new);
     }
 
-    static Struct of(Class<?> type) {
+    public static Struct of(Class<?> type) {
         return KNOWN.get(type);
     }
 
     /** Whether this is an ordinary class whose fields are all there is to its instances. */
-    static boolean isPlain(Class<?> type) {
+    public static boolean isPlain(Class<?> type) {
         return !Modifier.isAbstract(type.getModifiers()) && !type.isHidden() && !type.getModule().isNamed()
                 && !Node.class.isAssignableFrom(type) && Layout.of(type).jdkBase() == Object.class;
     }
 
-    int size() {
+    public int size() {
         return fields.length;
     }
 
@@ -50,7 +50,7 @@ final class Struct {
         return fields[part].getType();
     }
 
-    Object get(Object whole, int part) {
+    public Object get(Object whole, int part) {
         return Layout.get(fields[part], whole);
     }
 

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.serve.Stores;
 import distsys.serve.files.Config;
@@ -70,8 +69,8 @@ class ServerTest {
                 assertEquals(0, assertDoesNotThrow(() -> client.getInputStream().available()));
             };
             client.getOutputStream().write(RedisClient.encode("SET", "k", "v"));
+            cluster.runUntil(() -> forces.get() >= 2);      // before anything reads the reply away
             assertEquals("+OK\r\n", new String(cluster.serve(() -> client.getInputStream().readNBytes(5)), UTF_8));
-            assertTrue(forces.get() >= 2);
             cluster.runUntil(() -> cluster.hasHeard(1, "promise") && cluster.hasHeard(2, "promise"));
         }
     }

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -148,6 +149,15 @@ class EncoderTest {
             state.text.append("x");
             var back = (State) ((Entry) pipe.pass(new Entry(0, state))).command();
             assertEquals(state.term + " " + state.text, back.term + " " + back.text);
+        }
+    }
+
+    @Test void writesALongStringOncePerValue() {
+        var pipe = new Pipe();
+        for (String letter : List.of("a", "b")) {
+            List<Entry> sessions = IntStream.range(0, 64).mapToObj(i -> new Entry(i, letter.repeat(1_000 + i % 2))).toList();
+            assertEquals(sessions, pipe.pass(sessions));
+            assertTrue(pipe.buffer.size() < 3_000, pipe.buffer.size() + " bytes");
         }
     }
 

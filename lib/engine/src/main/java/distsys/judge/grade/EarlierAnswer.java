@@ -13,6 +13,8 @@ import java.util.regex.Pattern;
 /** The steps in putting a class on top of the learner's answer to an earlier exercise. */
 public final class EarlierAnswer {
 
+    private static final String TYPE = "\\b(?:class|record|enum|interface)\\s+";
+
     private EarlierAnswer() {}
 
     /** The last source that passed the final stage of an exercise; empty if there is none. */
@@ -27,16 +29,19 @@ public final class EarlierAnswer {
     }
 
     /**
-     * The earlier answer, with a prefix on each of its records that would hide a type which the later class imports.
+     * The earlier answer, with a prefix on each of its types that would hide one which the later class imports.
      * A Raft may well call a message {@code Append}, which is also one of the store's calls.
      */
     public static String withoutClashes(String earlier, String later) {
         String result = earlier;
         String code = CellSources.code(later);
-        for (Matcher found = Pattern.compile("\\brecord\\s+([A-Z]\\w*)").matcher(CellSources.code(earlier)); found.find(); ) {
+        String declarations = CellSources.code(earlier);
+        for (Matcher found = Pattern.compile(TYPE + "([A-Z]\\w*)").matcher(declarations); found.find(); ) {
+            int depth = declarations.chars().limit(found.start()).map(c -> c == '{' ? 1 : c == '}' ? -1 : 0).sum();
+            if (depth != 1) continue;           // only direct members are inherited
             String name = "\\b" + found.group(1) + "\\b";
             boolean isImported = Pattern.compile("(?<!\\.)" + name).matcher(code).find()
-                    && !Pattern.compile("\\b(?:class|record|enum|interface)\\s+" + name).matcher(code).find();
+                    && !Pattern.compile(TYPE + name).matcher(code).find();
             if (isImported) result = result.replaceAll("(?<!Map\\.)" + name, "My$0");
         }
         return result;
