@@ -103,8 +103,8 @@ public final class RealRun implements Shown {
         if (answered() == 0) return cannotTell("No call was answered.");
         Checked checked = Lab.check(history(), Lab.linearizable(Lab.keyValue()));
         if (!checked.passes()) return checked;
-        return verdict(Verdict.PASS, "Linearizable: " + Plural.of(history().operations().size(), "operation") + ". The replay reproduced all "
-                + Plural.of(replay.compared(), "message") + " that arrived from the servers.");
+        return verdict(Verdict.PASS, "Linearizable: " + Plural.of(history().operations().size(), "operation")
+                + ". The replay reproduced all " + Plural.of(replay.compared(), "message") + " that arrived from the servers.");
     }
 
     private static Checked cannotTell(String why) {

@@ -127,8 +127,7 @@ public record ServiceFolder(Path path) {
         Path file = home.resolve("cluster");
         String members = config.peers().size() + " servers, key " + Arrays.hashCode(Files.readAllBytes(key()));
         String cluster = isLocal ? members + LOCAL : members;
-        // A start that fails on a wrong address or key leaves no journal, and must not tie the folder down.
-        if (Journal.files(home).isEmpty() || !Files.exists(file)) {
+        if (!Files.exists(joined(config.index())) || !Files.exists(file)) {
             replace(file, cluster.getBytes(UTF_8));
             return;
         }
@@ -140,13 +139,19 @@ public record ServiceFolder(Path path) {
     /** Refuses to replace a disk that has been deleted, since its server could then vote twice in a term. */
     public DiskLog openDisk(int index, KnownTypes types, DiskLog.Force force) throws IOException {
         Path disk = server(index).resolve("disk");
-        Path joined = path.resolve("n" + index + ".joined");
-        if (Files.exists(joined) && !Files.exists(disk)) {
+        if (Files.exists(joined(index)) && !Files.exists(disk)) {
             throw new IOException(disk + " is gone, and a server that has forgotten its votes cannot rejoin; " + START_OVER);
         }
-        var log = new DiskLog(disk, types, force);
-        Files.write(joined, new byte[0]);
-        return log;
+        return new DiskLog(disk, types, force);
+    }
+
+    /** From now on, this server may have voted. A start that fails earlier, say on a wrong address, commits the folder to nothing. */
+    public void markJoined(int index) throws IOException {
+        replace(joined(index), new byte[0]);
+    }
+
+    private Path joined(int index) {
+        return path.resolve("n" + index + ".joined");
     }
 
     /** Deletes the data and the recording. The key goes too, which keeps out servers that were not reset. */

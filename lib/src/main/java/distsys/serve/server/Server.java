@@ -83,6 +83,7 @@ final class Server extends Host implements Peers.Listener, Sessions.Network, Con
         clients = new Clients(selector, config.port(), Secrets.password(folder), this);
         peers = new Peers(config, selector, Secrets.tls(folder), program.types(), this);
         journal = new Journal(folder.server(config.index()), program.types(), Journal.LIMIT);
+        folder.markJoined(config.index());
         Instant now = Instant.now();
         born = System.nanoTime();
         epoch = Duration.between(Instant.EPOCH, now).toNanos();

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +33,8 @@ public final class Encoder {
     private final Buffer out;
     private final Map<Class<?>, Integer> typeNumbers = new HashMap<>();
     private final Map<Class<?>, Object> lastMessages = new HashMap<>();
-    private final Map<Object, Integer> longTexts = new HashMap<>();
+    /** By identity, so that the size on disk also bounds the size in memory. */
+    private final Map<Object, Integer> longTexts = new IdentityHashMap<>();
     private long lastStamp;
 
     public Encoder(KnownTypes types, Buffer out) {
@@ -59,7 +61,7 @@ public final class Encoder {
 
     /** @param before null, or an earlier value, whose decoded form the reader must supply */
     public void value(Object value, Object before) {
-        longTexts.clear();
+        if (!longTexts.isEmpty()) longTexts.clear();        // which takes time even on an empty table
         write(value, before, 0);
         requireRoom();
     }

@@ -133,7 +133,7 @@ class ServiceFilesTest {
         Files.writeString(folder.key(), "a key");
         folder.enroll(Config.load(folder, 0).orElseThrow(), true);
         folder.openDisk(0, TYPES, NO_FORCE).close();
-        new Journal(folder.server(0), TYPES, Journal.LIMIT).close();
+        folder.markJoined(0);
         Config moved = Config.local(21_000, 1, "id").getFirst();
         folder.enroll(moved, true);
         refuses("another cluster", () -> folder.enroll(moved, false));

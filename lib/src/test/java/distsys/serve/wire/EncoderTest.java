@@ -155,7 +155,8 @@ class EncoderTest {
     @Test void writesALongStringOncePerValue() {
         var pipe = new Pipe();
         for (String letter : List.of("a", "b")) {
-            List<Entry> sessions = IntStream.range(0, 64).mapToObj(i -> new Entry(i, letter.repeat(1_000 + i % 2))).toList();
+            List<String> texts = List.of(letter.repeat(1_000), letter.repeat(1_001));
+            List<Entry> sessions = IntStream.range(0, 64).mapToObj(i -> new Entry(i, texts.get(i % 2))).toList();
             assertEquals(sessions, pipe.pass(sessions));
             assertTrue(pipe.buffer.size() < 3_000, pipe.buffer.size() + " bytes");
         }
