@@ -690,7 +690,7 @@ service.call("SET", "order", "tea")
 //
 // #### Kill the leader
 //
-// `kill` ends a process at once, like `kill -9`, so it cannot save anything or warn the others. Will the order survive?
+// `kill` ends a process immediately, like `kill -9`, so it cannot save anything or warn the others. Will the order survive?
 
 // %% tags=["live"] sample="60-kill-leader"
 service.restart();                         // in case you have killed one before
@@ -704,7 +704,7 @@ service.call("GET", "order")
 //
 // #### Kill all three
 //
-// That read proved little about your disks, since the survivors still had the order in memory. Now nobody will.
+// That read proved little about your disks, since the survivors still had the order in memory. Now no server will.
 
 // %% tags=["live"] sample="60-kill-all"
 service.kill("n0", "n1", "n2");
