@@ -27,9 +27,6 @@ class EmptyMethodsTest {
     private static final Map<Class<?>, Object> EMPTY =
             Map.of(List.class, List.of(), Set.class, Set.of(), Map.class, Map.of(), Optional.class, Optional.empty(), String.class, "");
 
-    /** The exceptions: points for a minor property that a constant result satisfies. */
-    private static final Map<String, Integer> KEPT = Map.of("15-lamport-clock", 3, "21-index", 1, "47-placement", 2);
-
     private record Idle(Class<?> type) implements Subject<Object> {
         @Override public void open(long steps) {}
 
@@ -62,6 +59,6 @@ class EmptyMethodsTest {
     private static void check(Exercise exercise) {
         Report report = Grader.grade(exercise, exercise.visible(), () -> new Idle(exercise.type()));
         assertEquals("", report.problem());
-        assertEquals(KEPT.getOrDefault(exercise.id(), 0), report.points(), report::text);
+        assertEquals(0, report.points(), report::text);
     }
 }

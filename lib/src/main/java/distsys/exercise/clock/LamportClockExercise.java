@@ -131,7 +131,7 @@ public final class LamportClockExercise implements Exercise {
                         + "longs, and no time of day."})
     @DisplayName("Nothing moves the clock but the events that happened before")
     void onlyThePast(Trials<LogicalClock> trials) {
-        trials.andOnce(trial -> {
+        trials.ifNever("did your clock move").andOnce(trial -> {
             if (!LongLife.lags(trial.make())) LongLife.countsOne(trial);
         }).each(trial -> {
             var talk = talk(trial);
@@ -140,6 +140,7 @@ public final class LamportClockExercise implements Exercise {
             for (Conversation.Stamped<Long> b : events) {
                 long past = events.stream().filter(a -> truth.before(a.event(), b.event())).count();
                 if (past < events.indexOf(b)) trial.saw("concurrent events");
+                if (!b.stamp().equals(events.getFirst().stamp())) trial.acted();
                 countsOne(talk, b);
             }
         });

@@ -241,12 +241,14 @@ public final class IndexExercise implements Exercise {
                 "Use no fields and no randomness. Create each collection inside the method that returns it."})
     @DisplayName("A call that is repeated, by any worker, gives the same result")
     void again(Trials<Job<String>> trials) {
-        trials.each(trial -> {
+        trials.ifNever("did map return a pair").each(trial -> {
             Map<String, String> documents = documents(trial);
             Job<String> busy = trial.make();
             // A worker that keeps its first result for each name or word is found out only by other arguments.
             if (trial.draws(6).chance(0.2)) calls(busy, rotated(documents));
-            for (Call call : calls(busy, documents)) same(trial, call, busy);
+            List<Call> calls = calls(busy, documents);
+            if (calls.size() > documents.size()) trial.acted();             // without pairs, there is only one map call per document
+            for (Call call : calls) same(trial, call, busy);
         });
     }
 

@@ -87,7 +87,7 @@ public final class PlacementExercise implements Exercise {
                         + "second shortest."})
     @DisplayName("A write is committed as soon as the leader knows that a majority has it")
     void atOnce(Trials<Placement> trials) {
-        trials.each(trial -> commits(trial, false));
+        trials.ifNever("did commit wait for a follower").each(trial -> commits(trial, false));
     }
 
     @Order(3)
@@ -178,6 +178,7 @@ public final class PlacementExercise implements Exercise {
         while (places.size() > servers(trial) - 1) places.remove(draws.nextInt(places.size()));
         List<Integer> followers = List.copyOf(draws.shuffled(places));
         int right = Delays.commit(sites, leader, followers), said = answer.commit(sites, leader, followers);
+        if (said > 0) trial.acted();
         trial.illustrate(() -> replies(sites, leader, followers, said));
         if (tooShort ? said >= right : said <= right) return;
         String trips = followers.stream().map(f -> sites.roundTrip(leader, f) + " ms").collect(Collectors.joining(", "));
