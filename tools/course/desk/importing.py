@@ -119,8 +119,8 @@ def by_age(imported: list[Cell], own: list[Cell], earlier: progress.Part) -> tup
     return [on_desk[cell["id"]] if cell["id"] in repeated else cell for cell in imported], [repeated.get(cell["id"], cell) for cell in own]
 
 
-def into_lesson(path: str, content: bytes, their_given: bytes) -> int | None:
-    """Returns how many cells both sides have changed, or None if this is no copy of a lesson on the desk."""
+def into_lesson(path: str, content: bytes, their_given: bytes) -> list[str] | None:
+    """Returns what the learner should know, or None if this is no copy of a lesson on the desk."""
     given, mine, theirs = desk.read(GIVEN / path), desk.read(DESK / path), parsed(content)
     if not given or not mine or not theirs or not (base := base_of(theirs, parsed(their_given))):
         return None
@@ -130,23 +130,29 @@ def into_lesson(path: str, content: bytes, their_given: bytes) -> int | None:
     there = desk.brought(DESK / path, base, theirs, lesson, desk.News())
     metadata = progress.part(mine, "metadata")
     earlier, unchanged = progress.part(metadata, IMPORTED), set(map(text, lesson))
-    merged = combine(lesson, *by_age(there.cells, here.cells, earlier))
+    newer, older = by_age(there.cells, here.cells, earlier)
+    merged = combine(lesson, newer, older)
     imported = earlier | {fingerprint(cell): True for cell in there.cells if text(cell) not in unchanged}
     desk.write(DESK / path, mine | {"cells": merged.cells, "metadata": metadata | {IMPORTED: imported}})
-    return there.both + merged.both
+    notes = []
+    if both := there.both + merged.both:
+        notes.append(f"{path}: both versions of {counted(both, 'cell')} were kept, and the last one counts")
+    if stale := sum(text(kept) not in (text(cell), *unchanged) for kept, cell in zip(newer, there.cells, strict=True)):
+        notes.append(f"{path}: for {counted(stale, 'cell')} that you had imported before, the later version on your desk still counts")
+    return notes
 
 
 def add(files: dict[str, bytes], bases: dict[str, bytes]) -> Iterator[str]:
     """Yields what the learner should know."""
     for path, content in files.items():
-        if (both := into_lesson(path, content, bases.get(f"{GIVEN.name}/{path}", b""))) is None:
+        if (notes := into_lesson(path, content, bases.get(f"{GIVEN.name}/{path}", b""))) is None:
             target = free_name(DESK / path, content)
             target.parent.mkdir(parents=True, exist_ok=True)
             target.write_bytes(content)
             if target != DESK / path:
                 yield f"{path} is already there, so the imported one is called {target.name}"
-        elif both:
-            yield f"{path}: both versions of {counted(both, 'cell')} were kept, and the last one counts"
+        else:
+            yield from notes
 
 
 def progress_in(files: dict[str, bytes], file: Path) -> progress.Part:

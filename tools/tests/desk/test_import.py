@@ -70,7 +70,7 @@ class ImportTest(unittest.TestCase):
         self.pack({LESSON: json.dumps(lesson | {"cells": in_tab, "metadata": {"distsys": {"base": cells}}})})
         self.run_import()
         (self.desk / LESSON).write_text((self.desk / LESSON).read_text(encoding="utf-8").replace('"wrong"', '"fixed"'), encoding="utf-8")
-        self.run_import()
+        self.assertIn("the later version on your desk still counts", self.run_import().stdout)
         older, newer, *_ = json.loads((self.desk / LESSON).read_text(encoding="utf-8"))["cells"]
         self.assertEqual((older["source"][-5:], newer["source"]), ("wrong", "fixed"))
 

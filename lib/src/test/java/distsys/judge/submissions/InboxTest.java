@@ -56,6 +56,19 @@ class InboxTest {
         assertEquals("Bob Roe_13 15-lock", read("moodle-flat", "Bob Roe_13_assignsubmission_file_15-lock.ipynb"));
     }
 
+    @Test @DisplayName("knows which of a student's files has a class, even in a zip")
+    void placeOfAClass() throws Exception {
+        write(place, "bob/15-lock.ipynb", notebook(LOCK));
+        try (var zip = new ZipOutputStream(Files.newOutputStream(place.resolve("ann.zip")))) {
+            for (String name : List.of("FakeMyLock", "MyLock")) {
+                zip.putNextEntry(new ZipEntry(LOCK + "/" + name + ".java"));
+                zip.write(("class " + name + " {}").getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        String found = Inbox.read(place, null).submissions().getFirst().placeOf("MyLock");
+        assertTrue(found.endsWith("/MyLock.java"), found);
+    }
+
     @Test @DisplayName("that can be read in two ways is asked about")
     void asked() throws Exception {
         var question = assertThrows(IllegalArgumentException.class, () -> read("unclear", "week1/ann.ipynb", "week1/bob.ipynb"));

@@ -49,7 +49,7 @@ final class Inbox {
     /** Something of a student's that is no submission. @param assignment the exercise that its place names; empty if it names none */
     record Refusal(String student, String assignment, String place) {}
 
-    private record Project(String student, String assignment, String place, Instant at, JavaFiles files) {}
+    private record Project(String student, String assignment, List<String> places, Instant at, JavaFiles files) {}
 
     private final Path folder;
     private final List<Found> found = new ArrayList<>();
@@ -123,12 +123,15 @@ final class Inbox {
             if (f.java() == null) {
                 submissions.add(new Submission(student, assignment, f.place(), at(f), f.work()));
             } else {
-                projects.computeIfAbsent(List.of(student, assignment),
-                        _ -> new Project(student, assignment, f.place(), at(f), new JavaFiles())).files().add(f.java());
+                Project project = projects.computeIfAbsent(List.of(student, assignment),
+                        _ -> new Project(student, assignment, new ArrayList<>(), at(f), new JavaFiles()));
+                project.places().add(f.place());
+                project.files().add(f.java());
             }
         }
         for (Project p : projects.values()) {
-            submissions.add(new Submission(p.student(), p.assignment(), p.place(), p.at(), p.files().read(p.assignment())));
+            Work work = p.files().read(p.assignment());
+            submissions.add(new Submission(p.student(), p.assignment(), p.places().getFirst(), p.at(), work, p.places()));
         }
         submissions.sort(Comparator.comparing(Submission::place));
     }

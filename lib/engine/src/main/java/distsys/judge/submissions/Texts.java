@@ -2,7 +2,6 @@ package distsys.judge.submissions;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import distsys.judge.grade.Exercises;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,13 +33,12 @@ public final class Texts {
     private static final Pattern OURS = Pattern.compile("(?m)^(?:///|\\s*// (?:BEGIN|END) SOLUTION).*\\R?");
     private static final String FILE = "Answer.java";
 
-    private final Path folder, out;
+    private final Path out;
     private final Map<String, Map<String, Map<String, String>>> written = new TreeMap<>();
     private final Map<String, String> unread = new TreeMap<>();
     private boolean incomplete;
 
-    private Texts(Path folder, Path out) {
-        this.folder = folder;
+    private Texts(Path out) {
         this.out = out;
     }
 
@@ -59,7 +57,7 @@ public final class Texts {
                 else layout = new Layout(0, args[i + 1].equals("assignment"));
             }
             Inbox inbox = Inbox.read(Path.of(args[0]), layout);
-            var texts = new Texts(Path.of(args[0]), Path.of(args[1]));
+            var texts = new Texts(Path.of(args[1]));
             var handIns = new HandIns(inbox, asked);
             texts.unread.putAll(handIns.ungraded());
             texts.incomplete = handIns.isIncomplete();
@@ -84,14 +82,8 @@ public final class Texts {
             return;
         }
         var texts = written.computeIfAbsent(id, _ -> new TreeMap<>());
-        texts.put(write(id, "class/%04d".formatted(texts.size() + 1), own), Map.of("student", task.student(), "place", placeOf(task)));
-    }
-
-    /** A student's Java files are one submission, which goes by the first of them. The answer may be in another. */
-    private String placeOf(Task task) {
-        String first = task.submission().place();
-        String named = first.substring(0, first.lastIndexOf('/') + 1) + task.name() + ".java";
-        return first.endsWith(".java") && new File(folder.toFile(), named).isFile() ? named : first;
+        String place = s.placeOf(task.name());
+        texts.put(write(id, "class/%04d".formatted(texts.size() + 1), own), Map.of("student", task.student(), "place", place));
     }
 
     /** The reference answers, and what students were given: their stub, and what else of the lesson the reference answer uses. */

@@ -10,8 +10,9 @@ final class KnownErrors {
     /** See ErrTooLong and MaxScanTokenSize (64 * 1024 bytes) in https://pkg.go.dev/bufio. */
     private static final String GO_LINE_TOO_LONG = "bufio.Scanner: token too long";
 
-    /** The standard packages that panic on their caller's behalf. */
-    private static final String GO_LIBRARY = "(?:runtime|internal|sync|time|context|log|math|strings|bytes|slices|maps|sort|reflect)/";
+    /** The standard packages that panic on their caller's behalf, and the helper from examples/go-echo, which does, too. */
+    private static final String GO_LIBRARY = "(?:runtime|internal|sync|time|context|log|math|strings|bytes|slices|maps|sort|reflect)/"
+            + "|.*/node/node\\.go:";
     /** The error and the innermost line of the user's code, in a stack trace of Go, Python and Node. */
     private static final List<Pattern> CRASHES = List.of(
             Pattern.compile("(?m)^(?<error>(?:panic|fatal error): .*)"
