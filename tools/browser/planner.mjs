@@ -8,7 +8,7 @@ import { root } from './settings.mjs';
 async function load(...modules) {
   const folder = mkdtempSync(join(tmpdir(), 'planner-'));
   try {
-    cpSync(join(root, 'web/shared'), folder, { recursive: true });
+    for (const scripts of ['web/shared', 'web/lab/static']) cpSync(join(root, scripts), folder, { recursive: true });
     // tools/course/install/editor.py has downloaded these.
     const filter = (file) => /^(editor$|lezer-)/.test(basename(file));
     cpSync(join(root, '.course/tab/editor'), join(folder, 'editor'), { recursive: true, filter });
@@ -19,4 +19,5 @@ async function load(...modules) {
   }
 }
 
-export const [{ analyze }, { parse }, { snippetsOf }, { Ledger }] = await load('needs.js', 'snippets.js', 'syntax.js', 'ledger.js');
+export const [{ analyze }, { parse }, { snippetsOf }, { Ledger }, { planAroundRealSystems }] = await load(
+  'needs.js', 'snippets.js', 'syntax.js', 'ledger.js', 'real-systems.js');

@@ -1,17 +1,18 @@
 // A benchmark of where learners wait, for several commits in turn: node tools/browser/waits-pace.mjs HEAD OLDER. See docs/jupyterlab.md.
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium, expect } from '@playwright/test';
 import { JupyterLab } from './jupyterlab.mjs';
+import { built } from './lab/built.mjs';
 import { startLabInClone } from './servers.mjs';
-import { launchOptions, root } from './settings.mjs';
+import { launchOptions } from './settings.mjs';
 import { notebookCell, notebookOf } from './touching.mjs';
 
 const ROUNDS = Number(process.env.ROUNDS ?? 3), RESTARTS = 3, PATIENCE_MS = 600_000;
 const PICTURE = 'Ann adds one, then Bob';
 const times = {};
 
-const codeIn = (path) => JSON.parse(readFileSync(join(root, path), 'utf8')).cells
+const codeIn = (path) => built(path).cells
   .filter((cell) => cell.cell_type === 'code').map((cell) => [cell.source].flat().join(''));
 
 async function firstPicture(lab, note) {
@@ -30,8 +31,8 @@ async function firstPicture(lab, note) {
 /** The three cells of lab 46 that a check of part A needs, with the reference answer. */
 async function restarts(lab, note) {
   const { page } = lab, verdict = notebookCell(page, 2).getByText(/(\d+) of \1 points/).first();
-  lab.write('raft.ipynb', notebookOf([codeIn('notebooks/4-consensus/46-lab-raft.ipynb')[0],
-    codeIn('solutions/46-raft-election/46-raft-election.ipynb').find((code) => code.includes('class MyRaft')),
+  lab.write('raft.ipynb', notebookOf([codeIn('4-consensus/46-lab-raft.ipynb')[0],
+    codeIn('../solutions/46-raft-election/46-raft-election.ipynb').find((code) => code.includes('class MyRaft')),
     'grade("46-raft-election", MyRaft.class)']));
   await lab.open('raft.ipynb');
   for (let restart = 0; restart < RESTARTS; restart++) {

@@ -41,15 +41,17 @@ export class Ledger {
   /**
    * As `due`, but for a notebook, where a variable keeps what cells have done to it, and no change may be repeated unasked. So a cell is
    * missing only if it has not run as it now reads, if what it uses is declared anew, or if its own declaration has been replaced.
+   * A declaration is ignored unless it `matters(cell, name, declarer)`.
    */
-  missing(target, analysis) {
+  missing(target, analysis, matters = () => true) {
     const { plan } = analysis.get(target);
     const missing = new Set(plan.filter(cell => cell === target || this.runs.get(cell)?.source !== analysis.get(cell).source));
     for (let known = 0; known < missing.size;) {
       known = missing.size;
       const actual = new Map(this.declarers), expected = new Map();
       for (const cell of plan) {
-        const { reads, source } = analysis.get(cell), { names } = parse(source), used = [...expected].filter(([name]) => reads.has(name));
+        const { reads, source } = analysis.get(cell), { names } = parse(source);
+        const used = [...expected].filter(([name, declarer]) => reads.has(name) && matters(cell, name, declarer));
         const isNew = ([name, declarer]) => missing.has(declarer) || this.runs.get(cell).declarations.get(name) !== this.runs.get(declarer);
         if (missing.has(cell) || used.some(isNew)) {
           missing.add(cell);

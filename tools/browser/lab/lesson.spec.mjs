@@ -107,7 +107,7 @@ test('a lesson opens with its pictures and its route, without a kernel', async (
 });
 
 test('a cell gets the cells that it needs, as they now read', async ({ page, lab }) => {
-  const added = notebookOf(['int real = 6;', 'real * 7', 'real = 0;', 'real = 2;', 'real + 1']).cells
+  const added = notebookOf(['int[] real = {6};', 'real[0] * 7', 'Arrays.fill(real, 0);', 'Arrays.fill(real, 2);', 'real[0] + 1']).cells
     .map((cell, at) => ({ ...cell, id: `added-${at}`, metadata: { tags: [0, 2].includes(at) ? ['live'] : [] } }));
   const cells = lesson.cells.filter(({ source }, at) => at < 6 || source.includes('MyCount'));
   lab.write(PATH, { ...lesson, cells: [...cells, ...added] });

@@ -57,6 +57,13 @@
     });
   }
 
+  /** JupyterLab shows a text cell's source on a double click, but stays in command mode, where typing an answer would delete cells. */
+  function editOnDoubleClick({ content }) {
+    content.node.addEventListener('dblclick', () => requestAnimationFrame(() => {
+      if (content.activeCell?.model.type === 'markdown' && !content.activeCell.rendered) content.mode = 'edit';
+    }));
+  }
+
   /** None in JupyterLite, or on a server that does not show the desk. */
   async function pluginsForInstalledCourse() {
     const { PageConfig } = await shared('@jupyterlab/coreutils'), lessons = PageConfig.getOption('distsysLessons');
@@ -90,6 +97,7 @@
           goOnFromOutputs(commands, tracker);
           openFolds(tracker, NotebookActions);
           keepInView(NotebookActions);
+          tracker.widgetAdded.connect((_, panel) => editOnDoubleClick(panel));
           connectOutputs(tracker, NotebookActions);
           hideHelpers(tracker, NotebookActions);
           supplyScripts(tracker);

@@ -13,13 +13,6 @@ function showLineNumbers({ content }) {
   content.editorConfig = { ...content.editorConfig, code: { ...content.editorConfig.code, lineNumbers: true } };
 }
 
-/** JupyterLab shows a text cell's source on a double click, but stays in command mode, where typing an answer would delete cells. */
-function editOnDoubleClick({ content }) {
-  content.node.addEventListener('dblclick', () => requestAnimationFrame(() => {
-    if (content.activeCell?.model.type === 'markdown' && !content.activeCell.rendered) content.mode = 'edit';
-  }));
-}
-
 /** JupyterLab restores yesterday's tabs, and would start a JVM for each. A lesson gets its kernel when it is first shown. */
 function startKernelWhenShown({ context, sessionContext }, { app, tracker }) {
   const initialize = sessionContext.initialize.bind(sessionContext);
@@ -63,7 +56,6 @@ export async function prepare(shared, paths) {
       if (!course.lessonIn(panel)) return;
       saveEdits(panel, () => services.app.commands.isToggled('docmanager:toggle-autosave'));
       startKernelWhenShown(panel, services);
-      editOnDoubleClick(panel);
       showPreviews(panel, course, outputarea);
       panel.revealed.then(() => panel.isDisposed || showLineNumbers(panel));
     });

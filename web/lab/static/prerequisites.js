@@ -1,6 +1,7 @@
 // Before a lesson's cell runs, this runs the cells above it that it needs and that the kernel lacks.
 // Like Run All, it sends them all without waiting: after an error, the kernel drops the rest (distsys.kernel.StopOnError).
 import { cellsOf, loadPlanner, originalsOf } from './planning.js';
+import { planAroundRealSystems } from './real-systems.js';
 import { RunNotes, statusOf } from './run-notes.js';
 
 /** In milliseconds. A cell that once took longer is not run again without asking. */
@@ -16,7 +17,7 @@ const CHECK = /^\s*(?:grade|submit)\([^;]*\);?\s*(?:\/\/.*\s*)?$/;
  */
 const sentTo = new WeakMap();
 
-const isCostly = (cell) => cell.isLive || cell.wasSlow || REAL_LIBRARY.test(cell.source);
+const isCostly = (cell) => cell.wasSlow || REAL_LIBRARY.test(cell.source);
 
 class Prerequisites {
   /** Requests are sent in order, although one may have to wait for a dialog. */
@@ -68,7 +69,7 @@ class Prerequisites {
     const cells = cellsOf(content), target = cells.find((one) => one.widget === widget);
     this.plan(planner, cells);
     const originals = originalsOf(cells, built.cells), replies = [];
-    const missing = await this.agreed(target, this.sent.ledger.missing(target, this.analysis), this.ownLiveCells(target, originals));
+    const missing = await this.agreed(target, (cell) => !originals.get(cell));
     for (const cell of cells.slice(0, cells.indexOf(target))) {
       if (missing.includes(cell)) replies.push(this.send(cell, {}, originals.get(cell)?.isAnswer && !cell.widget.model.outputs.length));
       else this.sendImports(cell);
@@ -84,42 +85,14 @@ class Prerequisites {
     if (!this.sent) sentTo.set(this.panel.sessionContext, { ledger: new Ledger(), imports: new Set(), skipped: new Map() });
   }
 
-  /** Whether the cell itself reads this name from another cell, rather than through something that it calls. */
-  mentions(cell, name) {
-    return !cell.parsed.names.includes(name) && this.analysis.get(cell).reads.has(name)
-      && cell.source.split(/[^\p{L}\p{N}_$]+/u).includes(name);
-  }
-
-  /** Whether the target, or an ordinary cell that it needs, uses a name that this cell declares. */
-  declaresFor(cell, target) {
-    const { plan } = this.analysis.get(target);
-    const users = plan.slice(plan.indexOf(cell) + 1).filter((later) => later === target || !later.isLive);
-    return cell.parsed.names.some((name) => users.some((later) => this.mentions(later, name)));
-  }
-
-  /** The learner's own cells have no tags. Those that use a real system are `direct`; `all` also has those that use their results. */
-  ownLiveCells(target, originals) {
-    const direct = new Set(), all = new Set(), live = [];
-    for (const cell of this.analysis.get(target).plan) {
-      const uses = (earlier) => earlier.parsed.names.some((name) => this.mentions(cell, name));
-      if (cell.isLive) live.push(cell);
-      if (cell.isLive || originals.get(cell)) continue;
-      if (live.some(uses)) direct.add(cell);
-      if ([...live, ...all].some(uses)) all.add(cell);
-    }
-    return { direct, all };
-  }
-
-  /** Promises those of the `needed` cells that the learner wants to run. */
-  async agreed(target, needed, ownLive) {
-    const wanted = needed.filter((cell) => !CHECK.test(cell.source) && this.sent.skipped.get(cell) !== cell.source)
-      .filter((cell) => !ownLive.direct.has(cell) || this.declaresFor(cell, target)); // repeating it could undo a later write
-    // Once a real system runs, the learner decides what happens to it. So live cells are missing only if one's declaration is.
-    const needsLive = wanted.some((cell) => cell.isLive && this.declaresFor(cell, target));
-    const missing = needsLive ? wanted : wanted.filter((cell) => !cell.isLive);
-    const costly = missing.filter((cell) => isCostly(cell) || ownLive.all.has(cell));
+  /** Promises those of the missing cells that the learner wants to run. */
+  async agreed(target, isOwn) {
+    const missing = (matters) => this.sent.ledger.missing(target, this.analysis, matters)
+      .filter((cell) => !CHECK.test(cell.source) && this.sent.skipped.get(cell) !== cell.source);
+    const { toRun, real } = planAroundRealSystems(target, this.analysis, { isOwn, missing });
+    const costly = toRun.filter((cell) => isCostly(cell) || real.has(cell));
     const choice = costly.length ? await this.notes.ask(costly) : 'all';
-    if (choice && this.sent) return choice === 'all' ? missing : []; // the kernel may have died during the dialog
+    if (choice && this.sent) return choice === 'all' ? toRun : []; // the kernel may have died during the dialog
     this.generation++;
     throw canceled(target.widget);
   }
