@@ -20,7 +20,6 @@ export function planAroundRealSystems(target, analysis, { isOwn, missing }) {
     && cell.source.split(/[^\p{L}\p{N}_$]+/u).includes(name);
 
   const supplied = new Map(); // by cell that uses a system, the names that it gives a value
-  const commands = new Set(); // the learner's cells that name a system itself
   const systems = [];
   for (const cell of plan.filter((one) => isLive(one) || isOwn(one))) {
     if (!isLive(cell) && ![...supplied.values()].flat().some((name) => reaches(cell, name))) continue;
@@ -28,15 +27,16 @@ export function planAroundRealSystems(target, analysis, { isOwn, missing }) {
     const changed = [...analysis.get(cell).writes].filter((name) => isOwn(cell) && mentions(cell, name) && !systems.includes(name));
     supplied.set(cell, [...namesSetBy(cell), ...changed]);
     if (isLive(cell)) systems.push(...supplied.get(cell));
-    else if (systems.some((name) => mentions(cell, name))) commands.add(cell);
   }
 
-  const suppliesName = (cell) => plan.slice(plan.indexOf(cell) + 1).filter((later) => later === target || !isLive(later))
-    .some((later) => supplied.get(cell).some((name) => mentions(later, name)));
+  // Such a cell is needed only for the names that it supplies, never for what it does to the system.
+  const needed = [target], isUsed = (name) => needed.some((later) => mentions(later, name));
+  for (const cell of plan.slice(0, -1).reverse()) if (!supplied.has(cell) || supplied.get(cell).some(isUsed)) needed.push(cell);
+
   // A cell that is left out stays missing. That must not outdate all the later cells that merely share its system.
   const wanted = missing((cell, name, declarer) => !supplied.has(declarer) || mentions(cell, name))
-    .filter((cell) => !commands.has(cell) || suppliesName(cell));
+    .filter((cell) => isLive(cell) || needed.includes(cell));
   // Once a system runs, the learner decides what happens to it. So live cells run only if a name that one of them sets is missing.
-  const mustStart = wanted.some((cell) => isLive(cell) && suppliesName(cell));
+  const mustStart = wanted.some((cell) => isLive(cell) && needed.includes(cell));
   return { toRun: mustStart ? wanted : wanted.filter((cell) => !isLive(cell)), real: new Set(supplied.keys()) };
 }

@@ -20,6 +20,13 @@ function labelOf({ isSetup, source, parsed }) {
   return label.length > LONGEST_LABEL ? `${label.slice(0, LONGEST_LABEL)}…` : label;
 }
 
+/** Names the cells and gives their reason once; empty if there are none. */
+function describe(cells, singular, plural) {
+  if (!cells.length) return '';
+  const labels = new Intl.ListFormat('en').format(new Set(cells.map((cell) => `“${labelOf(cell)}”`)));
+  return cells.length === 1 ? `the cell with ${labels}, which ${singular}` : `the cells with ${labels}, which ${plural}`;
+}
+
 export class RunNotes {
   notes = new WeakMap();
 
@@ -69,10 +76,12 @@ export class RunNotes {
 
   /** Promises "all" or "only"; undefined if the learner cancels. */
   async ask(costly) {
-    const { Dialog } = this.ui, reasonFor = (cell) => cell.wasSlow ? 'took long last time' : 'uses a real system or real time';
+    const { Dialog } = this.ui;
+    const slow = describe(costly.filter((cell) => cell.wasSlow), 'was slow last time', 'were slow last time');
+    const real = describe(costly.filter((cell) => !cell.wasSlow), 'uses a real system or real time', 'use a real system or real time');
     const { button } = await new Dialog({
       title: 'Run earlier cells first?',
-      body: `This cell needs ${costly.map((cell) => `the cell with “${labelOf(cell)}”, which ${reasonFor(cell)}`).join(', and ')}.`,
+      body: `This cell needs ${[real, slow].filter(Boolean).join(', and ')}.`,
       buttons: [Dialog.cancelButton(), Dialog.cancelButton({ label: 'Run only this cell', actions: ['only'] }),
         Dialog.okButton({ label: 'Run them first', actions: ['all'] })],
     }).launch();
