@@ -1,8 +1,12 @@
 package distsys.judge.submissions;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import distsys.judge.submissions.Submissions.Expected;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,6 +46,20 @@ class HostileSubmissionsTest {
         t.put("giant", new Expected(0, "a string of 12000000 bytes", ids("", "\"x\".repeat(12_000_000)")));
         t.put("deep", new Expected(0, "nested more than 64 deep", ids("List<Object> deep() { List<Object> l = new ArrayList<>(); l.add(l); return l; }", "deep()")));
         Submissions.judge(place, "03-unique-ids", "import distsys.algo.ids.*;", "MyIds", t);
+    }
+
+    @Test void anEndlessLoopIsNamedEvenIfItsMessageIsTheLearnersOwnRecord() throws Exception {
+        var loops = new Expected(0, "a loop in it does not end", """
+                class MyEcho extends Node<Object> {
+                    record Later(int number) {}
+                    protected void receive(NodeId from, Object message) {
+                        while (message instanceof Later) { }
+                        after(ms(1), new Later(7));
+                    }
+                }""");
+        Submissions.judge(place, "02-echo", "import distsys.algo.echo.*;", "MyEcho", Map.of("loops", loops));
+        String page = Files.readString(place.resolve("graded/class.html"));
+        assertTrue(page.contains("in receive(Later("), "the diagram must name the message");
     }
 
     @Test @DisplayName("cannot change what they gave out unseen: a stamp that changes later is one there as it is in a cell")

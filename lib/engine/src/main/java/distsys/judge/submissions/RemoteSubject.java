@@ -7,7 +7,9 @@ import distsys.model.Disk;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.world.CrashedInside;
+import distsys.trace.Canon;
 import distsys.trace.Event;
+import distsys.trace.Kind;
 import distsys.trace.Trace;
 import distsys.trace.records.RecordType;
 import java.io.EOFException;
@@ -20,6 +22,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -28,7 +33,7 @@ import java.util.regex.Pattern;
  */
 final class RemoteSubject<T> implements Subject<T> {
 
-    private static final Pattern FOREIGN = Pattern.compile("Foreign\\(number=(\\d+)\\)");
+    private static final Pattern FOREIGN = Pattern.compile("Foreign\\(number=(\\d{1,9})\\)");
 
     /** Bytes of an answer to an order: see {@link Hand}. */
     private static final int LONGEST = 1_000_000;
@@ -383,12 +388,19 @@ final class RemoteSubject<T> implements Subject<T> {
                 + broken.getMessage() + ").");
     }
 
+    /** The message that a failure mentions, for use inside the failure's quoted sentence. */
+    private String escapedText(MatchResult foreign) {
+        String quoted = Canon.text(Objects.requireNonNullElse(wire.text(Integer.parseInt(foreign.group(1))), "a message"));
+        return quoted.substring(1, quoted.length() - 1);
+    }
+
     @Override public Trace readable(Trace trace) {
         if (!isNode()) return trace;
         var events = new ArrayList<Event>(trace.events().size());
         for (Event e : trace.events()) {
             var match = FOREIGN.matcher(e.payload());
             String text = match.matches() ? wire.text(Integer.parseInt(match.group(1))) : null;
+            if (e.kind() == Kind.FAIL) text = match.replaceAll(found -> Matcher.quoteReplacement(escapedText(found)));
             events.add(text == null ? e : new Event(e.seq(), e.time(), e.node(), e.kind(), e.cause(), e.from(), e.to(), text));
         }
         return new Trace(trace.settings(), trace.nodes(), events, java.util.Map.of(), trace.digest(), trace.total());

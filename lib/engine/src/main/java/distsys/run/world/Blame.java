@@ -135,7 +135,7 @@ public final class Blame {
     public static String text(Object msg) {
         try {
             return Canon.text(msg);
-        } catch (RuntimeException unreadable) {
+        } catch (RuntimeException | Steps.StepsExhausted unreadable) {  // a learner's record has accessors that take steps, too
             return Canon.name(msg.getClass());
         }
     }
