@@ -120,13 +120,17 @@ final class Plots {
 
     private Chart marked(Chart chart) {
         var begins = new TreeMap<Duration, Set<String>>();
-        for (Fault f : run.options().faults()) begins.computeIfAbsent(f.at(), _ -> new LinkedHashSet<>()).add(Nemesis.name(f));
+        for (Fault f : run.options().faults()) begins.computeIfAbsent(f.at(), _ -> new LinkedHashSet<>()).add(label(f));
         int marks = 0;
         for (var begin : begins.entrySet()) {
             double at = begin.getKey().toNanos() / 1e9;
-            if (at <= seconds() && marks++ < MOST_MARKS) chart.mark(at, String.join(", ", begin.getValue()) + " begins");
+            if (at <= seconds() && marks++ < MOST_MARKS) chart.mark(at, String.join(", ", begin.getValue()));
         }
         return chart;
+    }
+
+    private static String label(Fault fault) {
+        return Nemesis.name(fault) + (fault.until() == null ? " begins" : " until " + number(fault.until().toMillis() / 1e3) + " s");
     }
 
     private String subtitle() {

@@ -10,13 +10,14 @@ final class KnownErrors {
     /** See ErrTooLong and MaxScanTokenSize (64 * 1024 bytes) in https://pkg.go.dev/bufio. */
     private static final String GO_LINE_TOO_LONG = "bufio.Scanner: token too long";
 
-    /** The standard packages that panic on their caller's behalf, and the helper from examples/go-echo, which does, too. */
-    private static final String GO_LIBRARY = "(?:runtime|internal|sync|time|context|log|math|strings|bytes|slices|maps|sort|reflect)/"
-            + "|.*/node/node\\.go:";
+    /** The standard packages that panic on their caller's behalf. */
+    private static final String GO_LIBRARY = "(?:runtime|internal|sync|time|context|log|math|strings|bytes|slices|maps|sort|reflect)/";
+    /** So does the helper from examples/go-echo. This is the line before a frame's file, since users have a node.go of their own, too. */
+    private static final String GO_HELPER = "/node\\.(?:must|Handle|\\(\\*Node\\)\\.(?:Send|Call|Run))\\b.{0,200}\n";
     /** The error and the innermost line of the user's code, in a stack trace of Go, Python and Node. */
     private static final List<Pattern> CRASHES = List.of(
             Pattern.compile("(?m)^(?<error>(?:panic|fatal error): .*)"
-                    + "(?:(?s:.*?)^\t(?!" + GO_LIBRARY + ")(?:.*/)?(?<file>.+\\.go):(?<line>\\d+))?"),
+                    + "(?:(?s:.*?)^(?<!" + GO_HELPER + ")\t(?!" + GO_LIBRARY + ")(?:.*/)?(?<file>.+\\.go):(?<line>\\d+))?"),
             Pattern.compile("(?m)\\A(?s:.*)^  File \"(?!.*(?:/lib/python|lockstep))(?:.*/)?(?<file>.+)\", line (?<line>\\d+)"
                     + "(?s:.*?)^(?<error>\\S.*)"),
             Pattern.compile("(?m)^(?<error>\\w*Error\\b.*)(?s:.*?)^ +at (?!.*(?:node:|lockstep)).*/(?<file>.+):(?<line>\\d+):\\d+"),

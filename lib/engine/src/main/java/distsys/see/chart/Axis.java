@@ -29,6 +29,10 @@ record Axis(double from, double to, boolean log, int start, int end) {
         if (from != null) low = from;
         else if (!log && round && low > 0 && low < 0.4 * high) low = 0;
         if (to != null) high = to;
+        if (log && low == high && to == null && round) {    // a single value may be round already, which would leave no range
+            high *= 2;
+            if (from == null) low /= 2;
+        }
         if (log) return new Axis(from == null && round ? decade(low, false) : low, to == null && round
                 ? decade(high, true) : Math.max(high, low * 1.001), true, start, end);
         if (low >= high) high = low + Math.max(1, Math.abs(low) * 0.1);

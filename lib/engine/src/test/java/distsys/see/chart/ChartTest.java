@@ -61,6 +61,11 @@ class ChartTest {
         assertTrue(chart.text().contains("nodes, log scale, 1 to 1,000"));
     }
 
+    @Test void aLogScaleHasARangeEvenIfAllValuesAreEqual() {
+        String svg = Chart.of("Flat").logY().line("a", new double[] {1, 2}, new double[] {100, 100}).svg();
+        assertTrue(svg.contains(">50<") && svg.contains(">200<"), svg);
+    }
+
     @Test @DisplayName("of a tail gives each nine the same room, and goes no further than its values")
     void tail() {
         double[] thousand = java.util.stream.IntStream.rangeClosed(1, 1_000).mapToDouble(i -> i).toArray(), few = {4, 1, 2, 3};
