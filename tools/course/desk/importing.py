@@ -137,7 +137,7 @@ def into_lesson(path: str, content: bytes, their_given: bytes) -> list[str] | No
     notes = []
     if both := there.both + merged.both:
         notes.append(f"{path}: both versions of {counted(both, 'cell')} were kept, and the last one counts")
-    if stale := sum(text(kept) not in (text(cell), *unchanged) for kept, cell in zip(newer, there.cells, strict=True)):
+    if stale := sum(text(kept) != text(cell) and text(kept) not in unchanged for kept, cell in zip(newer, there.cells, strict=True)):
         notes.append(f"{path}: for {counted(stale, 'cell')} that you had imported before, the later version on your desk still counts")
     return notes
 
