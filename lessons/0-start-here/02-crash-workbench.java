@@ -427,8 +427,8 @@ workload("echo", EchoServer::new).nodes(1).time(seconds(10)).run()
 // set `type`. (The challenges at fly.io use Maelstrom's Go library, where the calls are `n.Handle` and `n.Reply`.) Debug with `log.Printf`,
 // which writes to stderr: `fmt.Println` writes to stdout, and stdout is the network.
 //
-// Without `--virtual`, the same node runs in real time. `grade` checks only Java, so in Go your goal is a valid run. [The
-// manual](../../docs/lock-step.md) has the details, and covers Python and JavaScript too.
+// Without `--virtual`, the same node runs in real time. `grade` and your progress count only Java, so in Go your goal is a valid run.
+// [The manual](../../docs/lock-step.md) has the details, and covers Python and JavaScript too.
 // </details>
 
 // %% [markdown]

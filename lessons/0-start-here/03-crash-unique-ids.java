@@ -628,8 +628,16 @@ killed
 // ```
 //
 // The first command is a shortened challenge 2, and the second tests the restarts of section 10. A Go node has no simulated disk, so choose
-// a design that needs none. Each handler runs in its own goroutine, so protect shared state with `sync.Mutex` or `sync/atomic`. The
-// simulator hides most data races, so also run the first command in real time, with `--time-limit 30` and without `--virtual --seeds 10`.
+// a design that needs none. Neither command sets a clock back, so ids made from the time can pass here and still be unsafe.
+//
+// Each handler runs in its own goroutine, so protect shared state with `sync.Mutex` or `sync/atomic`. The simulator hides most data races.
+// To find them, use Go's race detector in real time, with four clients per node so that handlers overlap:
+//
+// ```sh
+// go build -C desk/ids -race -o racy .
+// GORACE=halt_on_error=1 ./course maelstrom test -w unique-ids --bin desk/ids/racy \
+//     --node-count 3 --rate 1000 --concurrency 4n --time-limit 10
+// ```
 // </details>
 
 // %% [markdown]

@@ -626,7 +626,8 @@ scoreboard(entrants)
 //
 // This runs challenge 3c with 100 seeds, each with its own partitions and small message delays. If one fails, you get the command that
 // repeats it, and a page with the run's messages and your log lines. Once all pass, make your node give up after a few retries, and see
-// which seed catches it.
+// which seed catches it. Finally, restore the retries and repeat lesson 05's second command, since acknowledgements count as messages too.
+// With `--nemesis partition`, that run must still be valid, though it may miss the targets.
 // </details>
 
 // %% tags=["check"]

@@ -19,7 +19,12 @@ lesson("20-google-file-system", "0.1")
 // Helpers: clients that append and retry, simple masters, and a cluster of these
 record Job(String name, Duration at, int blocks, List<Integer> servers) {
     Job size(int n) { return new Job(name, at, n, servers); }
-    Job to(Integer... nodes) { return new Job(name, at, blocks, List.of(nodes)); }
+    Job to(Integer... nodes) {
+        for (int node : nodes) {
+            if (node < 1 || node > 3) throw new IllegalArgumentException("there is no chunkserver " + node + "; choose from 1, 2 and 3");
+        }
+        return new Job(name, at, blocks, List.of(nodes));
+    }
 }
 Job appends(String name, Duration at) { return new Job(name, at, 1, List.of(1)); }
 class RecordClient extends Node<Object> {
