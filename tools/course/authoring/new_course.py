@@ -39,5 +39,6 @@ def main(arguments: list[str]) -> int:
         if not (folder / name).exists():
             write_atomically(folder / name, text)
     command = COMMAND if INSTALLED else shlex.quote(str(ROOT / "course"))
-    result(f"Created {folder / SYLLABUS}. Next:\n  cd {shlex.quote(str(folder))}\n  {command} new-lesson 90-my-topic\n  {command} build")
+    first = "" if numbers else f"\n  {command} new-lesson 90-my-topic"
+    result(f"Created {folder / SYLLABUS}. Next:\n  cd {shlex.quote(str(folder))}{first}\n  {command} build")
     return YES

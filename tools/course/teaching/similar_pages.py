@@ -136,7 +136,7 @@ def write(out: Path, exercises: list[Exercise], unread: dict[str, str]) -> None:
         cells = "".join(f"<td class='n'>{one}</td>" for one in numbers)
         rows.append(f"<tr><td><a href='{exercise.id}.html'>{exercise.id}</a></td>{cells}</tr>")
     body = [f"<p>{NO_PROOF}</p><div class='card'><table><tr><th>exercise</th><th>pairs of students</th><th>like a public text</th>"
-            f"<th>nine of ten pairs are below</th><th>the most</th></tr>{''.join(rows)}</table></div>"]
+            f"<th>90th percentile of pairs</th><th>the most</th></tr>{''.join(rows)}</table></div>"]
     if unread:
         lines = [f"<li>{escape(place)}: {escape(why)}</li>" for place, why in sorted(unread.items())]
         body.append(f"<h2>Not compared</h2><ul>{''.join(lines)}</ul>")

@@ -131,7 +131,7 @@ class AwkwardClassTest {
     @ParameterizedTest(name = "{0}") @DisplayName("what cannot be read has a row, and a reason on its student's page:")
     @CsvSource(delimiter = '|', textBlock = """
             link    | links are not followed
-            pdf     | it is no notebook
+            pdf     | it is not a notebook
             cut     | was the upload cut off?
             escapes | could lead outside of the archive
             empty   | the folder is empty

@@ -30,8 +30,8 @@ class GradescopeTest {
 
     @ParameterizedTest(name = "{0}") @DisplayName("says why a wrong upload scores 0:")
     @CsvSource({"other.ipynb, single, only to 00-first-cell", "student.ipynb, student, only to 00-first-cell",
-            "hw_1_2_final.ipynb, single, only to 00-first-cell", "scan.pdf, single, scan.pdf: it is no notebook",
-            "Lock.class, single, Lock.class: it is no notebook", ".hidden, single, No answer to 15-lock"})
+            "hw_1_2_final.ipynb, single, only to 00-first-cell", "scan.pdf, single, scan.pdf: it is not a notebook",
+            "Lock.class, single, Lock.class: it is not a notebook", ".hidden, single, No answer to 15-lock"})
     void wrongUpload(String file, String layout, String reason) throws Exception {
         Files.writeString(upload.resolve(file), ClassOfPlatformsTest.notebook("4"));
         JsonNode result = grade("15-lock", layout);

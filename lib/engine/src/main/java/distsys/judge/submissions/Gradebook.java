@@ -3,6 +3,7 @@ package distsys.judge.submissions;
 import distsys.judge.grade.Verdict;
 import distsys.judge.submissions.Marks.Mark;
 import distsys.see.text.Markup;
+import distsys.trace.Plural;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.text.Collator;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -187,12 +189,12 @@ final class Gradebook {
         if (graded.isEmpty()) return;
         List<Result> marked = graded.stream().map(Mark::result).filter(r -> r.verdict() != Verdict.FAULT).toList();
         out.append("<div class='card'><h2>").append(Markup.xml(graded.getFirst().result().title())).append("</h2><div class='sub'>")
-                .append(graded.size()).append(" submissions, ")
+                .append(Plural.of(graded.size(), "submission")).append(", ")
                 .append(marked.stream().filter(r -> r.verdict() == Verdict.PASS).count()).append(" with all points, mean ")
                 .append(String.format(Locale.ROOT, "%.1f", marked.stream().mapToInt(Result::points).average().orElse(0)))
                 .append(" of ").append(graded.getFirst().result().outOf()).append("</div>");
         failures(out, graded);
-        out.append("<table><tr><th>student</th><th class='n'>points</th><th>why</th><th>notes for staff</th></tr>");
+        out.append("<table><tr><th>student</th><th class='n'>points</th><th>why</th><th>notes (the student sees most of them)</th></tr>");
         byName(all.keySet()).forEach(student -> {
             Mark mark = all.get(student);
             if (mark.result() == null) return;
@@ -205,7 +207,7 @@ final class Gradebook {
         out.append("</table></div>");
     }
 
-    /** What fails how often, and a run that shows the most frequent one. */
+    /** What fails how often, and a report that shows the most frequent one. */
     private void failures(StringBuilder out, List<Mark> graded) {
         var failing = new LinkedHashMap<String, List<Mark>>();
         for (Mark m : graded) for (String sentence : m.result().failing()) failing.computeIfAbsent(sentence, _ -> new ArrayList<>()).add(m);
@@ -217,9 +219,11 @@ final class Gradebook {
             out.append("<tr><td>✗ ").append(Markup.xml(e.getKey())).append("</td><td class='n'>").append(e.getValue().size())
                     .append("</td></tr>");
         }
-        out.append("</table><details><summary>A typical run that fails for “").append(Markup.xml(most.getFirst().getKey()))
+        // The fewer other failures it has, the more it says about this one: an untouched answer fails everything.
+        Mark typical = Collections.min(most.getFirst().getValue(), Comparator.comparingInt(mark -> mark.result().failing().size()));
+        out.append("</table><details><summary>The whole report on one submission that fails “").append(Markup.xml(most.getFirst().getKey()))
                 .append("”</summary>")
-                .append(store.read(most.getFirst().getValue().getFirst().graded().task()).page()).append("</details>");
+                .append(store.read(typical.graded().task()).page()).append("</details>");
     }
 
     /** Students do not see the last two. */

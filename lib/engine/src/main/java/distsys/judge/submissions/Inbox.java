@@ -253,7 +253,7 @@ final class Inbox {
         } else if (COMPANIONS.contains(kind) || name(file).equals(TIME)) {
             companions.add(Found.at(parts, place, Instant.MIN, null, null));
         } else {
-            refuse(parts, place, "it is no notebook, no Java file and no .zip");
+            refuse(parts, place, "it is not a notebook, a Java file or a .zip");
         }
     }
 
