@@ -61,6 +61,11 @@ test('a problem that is missed without a kernel comes back in the next day’s r
   await expect.poll(() => card.locator('.pr-title small').evaluate((note) => getComputedStyle(note, '::after').content)).toContain('tried');
   await page.getByRole('heading', { name: /^19u/ }).dblclick();
   await expect(notebookCell(page, 0).locator('.cm-content'), 'a double click lets the learner type').toBeFocused();
+  await page.locator('.jp-RenderedMarkdown').getByText('Your answer: a double click').first().dblclick();
+  const answer = page.locator('.cm-content:focus');
+  await expect(answer).toContainText('Your answer');
+  await page.keyboard.type('Mine');
+  await expect(answer).toHaveText('Mine');
 });
 
 test('a lesson opens with its pictures and its route, without a kernel', async ({ page, lab }) => {

@@ -60,7 +60,13 @@
   /** JupyterLab shows a text cell's source on a double click, but stays in command mode, where typing an answer would delete cells. */
   function editOnDoubleClick({ content }) {
     content.node.addEventListener('dblclick', () => requestAnimationFrame(() => {
-      if (content.activeCell?.model.type === 'markdown' && !content.activeCell.rendered) content.mode = 'edit';
+      const { model, rendered, editor } = content.activeCell ?? {};
+      if (model?.type !== 'markdown' || rendered) return;
+      content.mode = 'edit';
+      // Typing replaces the placeholder, which is YOURS in tools/course/content/copies.py.
+      const source = model.sharedModel.getSource();
+      if (source !== '*Your answer: a double click on this line opens the cell.*') return;
+      editor?.setSelection({ start: { line: 0, column: 0 }, end: { line: 0, column: source.length } });
     }));
   }
 

@@ -11,7 +11,7 @@ export const LINK = 'color:var(--jp-content-link-color);text-decoration:underlin
 /** Promises what `./course progress --json` prints, with this notebook's `lesson`; or else a `problem`. */
 export async function standingOf(panel) {
   const course = JSON.parse(await send(panel, '{"name":"progress"}'));
-  if (!course.lessons) return { problem: course.problem ?? 'Start this notebook’s kernel to see your progress.' };
+  if (!course.lessons) return { problem: course.problem ?? 'Run any code cell to see your progress and your next stop.' };
   const lesson = course.lessons.find(({ notebook }) => `/${panel.context.path}`.endsWith(`/${notebook}`));
   return lesson ? { ...course, lesson } : { problem: 'This notebook is not one of the lessons. Run progress() in a cell to see them all.' };
 }
