@@ -1,5 +1,6 @@
 // The kernel as JupyterLite wants it. Messages: https://jupyter-client.readthedocs.io/en/stable/messaging.html
 import { Files } from './files.js';
+import { withRecording } from './recorded-cells.js';
 import { openSession } from './session.js';
 
 /** The name is that of the installed kernel (tools/course/install/kernel.py), so a notebook opens in both. */
@@ -7,15 +8,6 @@ const SPECIFICATION = { name: 'distsys', display_name: 'Java 25 (in this tab)', 
 const LANGUAGE = { name: 'java', version: '25', mimetype: 'text/x-java', file_extension: '.jshell', codemirror_mode: 'text/x-java' };
 const SUBMITS = /(?<![.\w])submit\(\s*"/;
 const HAND_IN = 'Nothing has been sent. To hand in your work, choose File, Download All My Work, and give the zip to your instructor.\n';
-
-/** A string constant has at most 65,535 bytes: https://docs.oracle.com/javase/specs/jvms/se25/html/jvms-4.html#jvms-4.11 */
-const PIECES = /.{1,60000}/g;
-
-/** Java gets only a cell's code here, so its recording takes the place of the name: tools/course/content/recordings.py. */
-function withRecording(code, { recording } = {}) {
-  const pieces = typeof recording === 'string' && recording.match(PIECES);
-  return pieces ? code.replace(/(?<=\brecorded\()"#\w+"/, () => pieces.map(piece => JSON.stringify(piece)).join(', ')) : code;
-}
 
 const kernelClass = (BaseKernel, contents) => class extends BaseKernel {
   session = openSession(this.location);

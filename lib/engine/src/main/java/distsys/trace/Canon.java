@@ -44,6 +44,8 @@ public final class Canon {
 
     private static final ClassValue<String> NAME = new ClassValue<>() {
         @Override protected String computeValue(Class<?> type) {
+            // Such names are reserved for java.lang.reflect.Proxy (see its Javadoc), and their numbers depend on what has run before.
+            if (type.getSimpleName().startsWith("$Proxy")) return type.getInterfaces().length > 0 ? name(type.getInterfaces()[0]) : "Proxy";
             if (type.isRecord() || type.isEnum() || !type.isAnonymousClass() && !type.isHidden()) return type.getSimpleName();
             return type.getSuperclass() == Object.class && type.getInterfaces().length > 0
                     ? type.getInterfaces()[0].getSimpleName() : type.getSuperclass().getSimpleName();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import distsys.model.NodeId;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -30,6 +31,11 @@ class CanonTest {
     record Entry(int term, String command) {}
     record Append(NodeId leader, List<Entry> entries, Optional<Role> role) {}
     static class Plain { int a = 1; String b = "x"; }
+
+    @Test void aProxyIsNamedAfterItsInterface() {
+        Object proxy = Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Runnable.class}, (_, _, _) -> null);
+        assertEquals("Runnable(…)", Canon.textOrType(proxy));
+    }
 
     @Test @DisplayName("reads like the source")
     void forms() {
