@@ -19,7 +19,7 @@ def parser() -> Parser:
     parser = Parser("new-course", "start a course of your own, with some of our lessons")
     parser.add_argument("folder", metavar="FOLDER", help="a new or empty folder")
     parser.add_argument("--title", help="default: the folder's name")
-    parser.add_argument("--lessons", nargs="+", default=["00"], metavar="NUMBER", help="ours to borrow, such as 00 15 45b; default: 00")
+    parser.add_argument("--lessons", nargs="+", metavar="NUMBER", help="ours to borrow, such as 00 15 45b; default: 00")
     return parser
 
 
@@ -28,7 +28,7 @@ def main(arguments: list[str]) -> int:
     folder = Path(options.folder)
     if folder.is_file() or folder.exists() and any(not entry.name.startswith(".") for entry in folder.iterdir()):
         raise Failure(f"new-course: {folder} is not empty; choose a new or empty folder.", WRONG_USE)
-    names = [name.zfill(2) for given in options.lessons for name in given.split(",") if name]
+    names = [name.zfill(2) for given in options.lessons or ["00"] for name in given.split(",") if name]
     numbers = [number_of(lesson.stem) for lesson in borrowing.ours(names)]
     title = " ".join((options.title or "").split()) or folder.resolve().name
     # JSON's strings and arrays are also TOML's: https://toml.io/en/v1.0.0#string
@@ -39,6 +39,6 @@ def main(arguments: list[str]) -> int:
         if not (folder / name).exists():
             write_atomically(folder / name, text)
     command = COMMAND if INSTALLED else shlex.quote(str(ROOT / "course"))
-    first = "" if numbers else f"\n  {command} new-lesson 90-my-topic"
+    first = "" if options.lessons else f"\n  {command} new-lesson 90-my-topic"
     result(f"Created {folder / SYLLABUS}. Next:\n  cd {shlex.quote(str(folder))}{first}\n  {command} build")
     return YES

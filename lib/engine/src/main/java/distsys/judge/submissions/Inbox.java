@@ -145,7 +145,7 @@ final class Inbox {
             Set<String> own = assignments.get(layout.student(f));
             // A file whose place names no exercise may belong to any.
             if (own != null && (own.contains("") || f.assignment().isEmpty() || own.contains(f.assignment()))) continue;
-            refused.put(f.place(), "it is no notebook and no Java file with a class");
+            refused.put(f.place(), "it is not a notebook or a Java file with a class");
             unread.add(f);
         }
     }

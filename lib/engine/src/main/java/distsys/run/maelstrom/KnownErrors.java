@@ -13,7 +13,7 @@ final class KnownErrors {
     /** The standard packages that panic on their caller's behalf. */
     private static final String GO_LIBRARY = "(?:runtime|internal|sync|time|context|log|math|strings|bytes|slices|maps|sort|reflect)/";
     /** So does the helper from examples/go-echo. This is the line before a frame's file, since users have a node.go of their own, too. */
-    private static final String GO_HELPER = "/node\\.(?:must|Handle|\\(\\*Node\\)\\.(?:Send|Call|Run))\\b.{0,200}\n";
+    private static final String GO_HELPER = "(?:/node\\.(?:must|\\(\\*Node\\)\\.(?:Send|Call|Run))\\b|\\.Handle\\[).{0,200}\n";
     /** The error and the innermost line of the user's code, in a stack trace of Go, Python and Node. */
     private static final List<Pattern> CRASHES = List.of(
             Pattern.compile("(?m)^(?<error>(?:panic|fatal error): .*)"
