@@ -61,6 +61,13 @@ test('the kernel explains the limits of a tab, and can be stopped', { tag: '@fir
     await says('new java.util.Lisst()', /cannot find symbol/);
   });
 
+  await test.step('a variable that a refusal left null repeats the reason, until it is declared again', async () => {
+    await says('var child = new ProcessBuilder("true").start();', REFUSAL);
+    await says('var pipe = child.getInputStream();', /`child` has no value.*installed course/s);
+    await says('pipe.read()', /`pipe` has no value.*installed course/s);
+    await says('Process child = null;\nchild.pid()', /NullPointerException/);
+  });
+
   await test.step('a refusal in a static initializer is the same the second time', async () => {
     const chart = 'org.knowm.xchart.QuickChart.getChart("load", "s", "n", "n0", new double[] {0, 1}, new double[] {2, 3})';
     for (const source of ['InetAddress.getByAddress(new byte[4])', chart]) for (let i = 0; i < 2; i++) await says(source, REFUSAL);

@@ -71,12 +71,12 @@ final class Kernel {
     }
 
     static void execute(String source) {
-        Failures.beginCell();
+        Failures.beginCell(kernel.getJShell());
         try {
             DisplayData result = kernel.evalBuilder(source).resolveMagics().renderResults().eval();
             if (result != null) send("result", result);
         } catch (RuntimeException | Error e) {
-            Page.send("error", "text", String.join("\n", Failures.explained(Evaluation.format(kernel, e))));
+            Page.send("error", "text", String.join("\n", Failures.explained(Evaluation.format(kernel, e), kernel.getJShell())));
         }
     }
 
