@@ -11,6 +11,10 @@ let lesson;
 const cellWith = (page, code) => notebookCell(page,
   lesson.cells.findIndex((cell) => cell.cell_type === 'code' && cell.source.includes(code)));
 
+async function savedLayout(lab, workspace) {
+  return (await lab.page.request.get(`${workspace.replace('/lab/', '/lab/api/')}?token=${lab.token}`)).text();
+}
+
 async function run(cell) {
   await cell.focus();
   await expect(cell).toContainClass('jp-mod-active');
@@ -99,8 +103,7 @@ test('a lesson opens with its pictures and its route, without a kernel', async (
 
   await test.step('a restored tab asks for its kernel only when it is shown', async () => {
     const workspace = page.url().replace(/\/tree\/.*/, ''), asked = [];
-    const layout = async () => (await page.request.get(`${workspace.replace('/lab/', '/lab/api/')}?token=${lab.token}`)).text();
-    await expect.poll(layout).toMatch(/"current": ?"notebook:[^"]*01-/);
+    await expect.poll(() => savedLayout(lab, workspace)).toMatch(/"current": ?"notebook:[^"]*01-/);
     await page.goto('about:blank');
     page.on('request', (one) => one.method() === 'POST' && one.url().includes('/api/sessions') && asked.push(one.postDataJSON().name));
     await page.goto(workspace);
@@ -169,6 +172,19 @@ test('a cell gets the cells that it needs, as they now read', async ({ page, lab
     const later = notebookCell(page, cells.length + 4);
     await run(later);
     await expect(later.locator('.jp-OutputArea-output')).toHaveText('7');
+  });
+
+  await test.step('a learner who left during an exercise returns to the course, and is not asked to guess again', async () => {
+    const workspace = page.url().replace(/\/tree\/.*/, '');
+    await lab.save(PATH);
+    await check.getByRole('button', { name: 'Open the exercise' }).click();
+    await expect.poll(() => savedLayout(lab, workspace)).not.toMatch(/"current": ?"distsys-course"/);
+    await page.evaluate(() => sessionStorage.clear()); // as in a new tab
+    await page.goto('about:blank');
+    await lab.stopKernels();
+    await page.goto(workspace);
+    await expectSeen(page.locator('.distsys-continue'));
+    await expect(cellWith(page, 'predict(')).toContainText('to see the one that you made');
   });
 });
 

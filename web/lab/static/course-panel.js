@@ -98,12 +98,21 @@ class CoursePanel {
   }
 }
 
-/** After that, JupyterLab restores whichever sidebar the learner has chosen. */
-function isFirstVisit() {
+/** JupyterLab cannot restore an exercise's sidebar, so a learner who leaves during an exercise would return to none at all. */
+export function noteCovered(isCovered) {
   try {
-    const isFirst = !localStorage.getItem(SHOWN_KEY);
-    localStorage.setItem(SHOWN_KEY, 'yes');
-    return isFirst;
+    localStorage.setItem(SHOWN_KEY, isCovered ? 'covered' : 'yes');
+  } catch {
+    // Storage is blocked, and the panel is still one click away.
+  }
+}
+
+/** On the first visit, and in place of an exercise. Otherwise, JupyterLab restores whichever sidebar the learner has chosen. */
+function opensByItself(shell) {
+  try {
+    const noted = localStorage.getItem(SHOWN_KEY), opens = !noted || noted === 'covered' && shell.leftCollapsed;
+    if (opens) noteCovered(false);
+    return opens;
   } catch {
     return false;
   }
@@ -135,7 +144,7 @@ export function addCoursePanel({ app, tracker, restorer, palette }, course, { La
   tracker.currentChanged.connect(refreshSoon);
   for (const type of ['focus', 'distsys-guessed', 'distsys-progress']) addEventListener(type, refreshSoon);
   app.restored.then(() => {
-    if (isFirstVisit()) app.shell.activateById(ID);
+    if (opensByItself(app.shell)) app.shell.activateById(ID);
     panel.refresh();
   });
 }

@@ -1,4 +1,5 @@
 // An exercise's place in JupyterLab: its task to the left of the notebook, and its result to the right.
+import { noteCovered } from './course-panel.js';
 import { element } from './element.js';
 
 export const CLASS = 'distsys-exercise';
@@ -32,6 +33,7 @@ export class Sidebars {
     if (isNew) {
       this.#covered = [...shell.widgets('left'), ...shell.widgets('right')].filter((one) => one.isVisible);
       ['left', 'right'].forEach((side, at) => shell.add(widgets[at], side, { rank: 1 }));
+      noteCovered(true);
     }
     for (const widget of widgets) if (!widget.isVisible) shell.activateById(widget.id);
     if (isNew) this.resize(false);
@@ -48,6 +50,7 @@ export class Sidebars {
     const { shell, widgets: [task, result] } = this;
     if (task.isVisible) shell.collapseLeft();
     if (result.isVisible) shell.collapseRight();
+    if (task.parent) noteCovered(false);
     task.parent = result.parent = null;
     for (const { id } of this.#covered.splice(0)) shell.activateById(id);
   }

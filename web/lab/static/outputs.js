@@ -39,6 +39,12 @@ function note(element, text) {
   element.append(line);
 }
 
+/** A click locks a guess without changing the saved output, which would ask for it again: distsys.see.touch.Poll. */
+function rewordSavedPoll(element) {
+  const line = element.querySelector('.ds-poll > p');
+  if (line?.textContent.startsWith('Put your guess')) line.textContent = 'Run this cell to make a guess, or to see the one that you made.';
+}
+
 /** `tracker` is an INotebookTracker, and `actions` is NotebookActions. */
 export function connectOutputs(tracker, actions) {
   const place = (element) => {
@@ -52,6 +58,7 @@ export function connectOutputs(tracker, actions) {
     try {
       const isKnown = await connect(element, (question) => send(panel, question), cell.model);
       note(element, !isKnown && action && `To ${action}, run this cell.`);
+      if (!isKnown) rewordSavedPoll(element);
     } catch (problem) {
       note(element, problem.message);
     }
