@@ -628,6 +628,9 @@ scoreboard(entrants)
 // repeats it, and a page with the run's messages and your log lines. Once all pass, make your node give up after a few retries, and see
 // which seed catches it. Finally, restore the retries and repeat lesson 05's second command, since acknowledgements count as messages too.
 // With `--nemesis partition`, that run must still be valid, though it may miss the targets.
+//
+// One seed is not enough, because some of these partitions cut only a few links, and a flood finds a way around them. And since the
+// simulator hides a missing lock, also run the race detector, as in lesson 03.
 // </details>
 
 // %% tags=["check"]

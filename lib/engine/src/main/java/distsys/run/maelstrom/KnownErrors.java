@@ -9,15 +9,18 @@ final class KnownErrors {
 
     /** See ErrTooLong and MaxScanTokenSize (64 * 1024 bytes) in https://pkg.go.dev/bufio. */
     private static final String GO_LINE_TOO_LONG = "bufio.Scanner: token too long";
+    /** The end of a report, whose heading may be too far back: "Report Format" in https://go.dev/doc/articles/race_detector. */
+    private static final Pattern GO_RACE = Pattern.compile("^Goroutine \\d+ \\(\\w+\\) created at:");
 
     /** The standard packages that panic on their caller's behalf. */
     private static final String GO_LIBRARY = "(?:runtime|internal|sync|time|context|log|math|strings|bytes|slices|maps|sort|reflect)/";
-    /** So does the helper from examples/go-echo. This is the line before a frame's file, since users have a node.go of their own, too. */
-    private static final String GO_HELPER = "(?:/node\\.(?:must|\\(\\*Node\\)\\.(?:Send|Call|Run))\\b|\\.Handle\\[).{0,200}\n";
+    /** So does the helper from examples/go-echo. Both the function and the file must match, since users may reuse either name. */
+    private static final String GO_HELPER = "(?<=(?:/node\\.(?:must|\\(\\*Node\\)\\.(?:Send|Call|Run))\\b|\\.Handle\\[).{0,200}\n)"
+            + "\t.*/node/node\\.go:";
     /** The error and the innermost line of the user's code, in a stack trace of Go, Python and Node. */
     private static final List<Pattern> CRASHES = List.of(
             Pattern.compile("(?m)^(?<error>(?:panic|fatal error): .*)"
-                    + "(?:(?s:.*?)^(?<!" + GO_HELPER + ")\t(?!" + GO_LIBRARY + ")(?:.*/)?(?<file>.+\\.go):(?<line>\\d+))?"),
+                    + "(?:(?s:.*?)^(?!" + GO_HELPER + ")\t(?!" + GO_LIBRARY + ")(?:.*/)?(?<file>.+\\.go):(?<line>\\d+))?"),
             Pattern.compile("(?m)\\A(?s:.*)^  File \"(?!.*(?:/lib/python|lockstep))(?:.*/)?(?<file>.+)\", line (?<line>\\d+)"
                     + "(?s:.*?)^(?<error>\\S.*)"),
             Pattern.compile("(?m)^(?<error>\\w*Error\\b.*)(?s:.*?)^ +at (?!.*(?:node:|lockstep)).*/(?<file>.+):(?<line>\\d+):\\d+"),
@@ -55,6 +58,10 @@ final class KnownErrors {
 
     /** What to append to the failure of a node that wrote these lines last; empty if they hold no known error. */
     static String explanation(List<String> lastLines) {
+        if (lastLines.stream().anyMatch(GO_RACE.asPredicate())) {
+            return "; Go found a data race: two goroutines used the same variable without a common lock."
+                    + " For both of their lines, search the run's node-logs/ for \"DATA RACE\"";
+        }
         if (lastLines.stream().noneMatch(line -> line.contains(GO_LINE_TOO_LONG))) return "";
         return "; \"token too long\" means that it received a message longer than Go's bufio.Scanner accepts, 64 KB by default:"
                 + " keep messages between nodes and stored values smaller (in kafka, a poll may return just the next few messages),"

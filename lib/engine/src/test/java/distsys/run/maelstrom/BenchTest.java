@@ -84,6 +84,12 @@ class BenchTest {
         assertEquals("", KnownErrors.explanation(List.of("out of luck")));
     }
 
+    @Test @DisplayName("names a data race, even if only the end of Go's report is among the last lines")
+    void dataRace() throws Exception {
+        String failure = run(new OneQuestion(), BEGIN + "echo 'Goroutine 11 (finished) created at:' >&2; exit 66").failure();
+        assertTrue(failure.contains("Go found a data race"), failure);
+    }
+
     @Test @DisplayName("ends when the node writes what is no message")
     void babbles() throws Exception {
         assertTrue(run(new OneQuestion(), BEGIN + "echo Hello; read line").failure().contains("that is not JSON, and stdout is for messages (log to stderr): Hello"));

@@ -166,6 +166,7 @@ class LockStepTest {
             printf 'panic: no\\n\\ngoroutine 1 [running]:\\nf()\\n\\tsync/s.go:1\\ng()\\n\\tm/a.go:7' >&2 | crashed at a.go:7: panic: no
             printf 'panic: no\\nm/node.must(...)\\n\\tm/node/node.go:1\\nf()\\n\\tm/a.go:7' >&2 | crashed at a.go:7: panic: no
             printf 'panic: no\\nmain.main.Handle[...].func3()\\n\\tm/node/node.go:57' >&2 | crashed: panic: no
+            printf 'panic: no\\nmain.Handle[...]()\\n\\tm/a.go:7' >&2 | crashed at a.go:7: panic: no
             printf 'panic: no\\nm/node.mine(...)\\n\\tm/node/node.go:1\\nf()\\n\\tm/a.go:7' >&2 | crashed at node.go:1: panic: no
             printf '  File "/a.py", line 1\\n  File "/a.py", line 7\\n    f()\\nKeyError: 1' >&2 | crashed at a.py:7: KeyError: 1
             printf 'TypeError: no\\n    at f (/m/a.js:7:3)' >&2   | crashed at a.js:7: TypeError: no
