@@ -63,9 +63,9 @@ test('the kernel explains the limits of a tab, and can be stopped', { tag: '@fir
 
   await test.step('a variable that a refusal left null repeats the reason, until it is declared again', async () => {
     await says('var child = new ProcessBuilder("true").start();', REFUSAL);
-    await says('var pipe = child.getInputStream();', /`child` has no value.*installed course/s);
-    await says('pipe.read()', /`pipe` has no value.*installed course/s);
-    await says('Process child = null;\nchild.pid()', /NullPointerException/);
+    await says('var pipe = child.getInputStream();', /NullPointerException.*could not set `child`.*installed course/s);
+    await says('pipe.read()', /could not set `pipe`.*installed course/s);
+    await says('Process child = null;\nchild.pid()', /NullPointerException(?!.*installed course)/s);
   });
 
   await test.step('a refusal in a static initializer is the same the second time', async () => {

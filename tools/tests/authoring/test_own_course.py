@@ -36,6 +36,11 @@ class OwnCourse(unittest.TestCase):
     def course(self, *words):
         return self.run_in(ROOT / "course", *words)
 
+    def test_a_new_lesson_is_suggested_only_if_none_was_chosen(self):
+        self.assertIn("new-lesson", self.course("new-course", "plain"))
+        self.assertEqual(syllabus.read(self.folder / "plain/course.toml"), syllabus.Syllabus("plain", "", ("00",)))
+        self.assertRegex(self.course("new-course", "chosen", "--lessons", "15"), r"cd chosen\n.* build")
+
     @slow
     def test_its_own_exercise_is_compiled_and_graded(self):
         self.course("new-course", ".", "--title", 'Say "hi"', "--lessons", "0", "15")

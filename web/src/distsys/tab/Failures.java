@@ -42,11 +42,11 @@ final class Failures {
             return List.of(sentence);
         }
         for (VarSnippet variable : UNSET.keySet()) {
-            // The JVM's wording: https://openjdk.org/jeps/358.
+            // The JVM's wording (https://openjdk.org/jeps/358) is the same for a local variable of that name, so the error stays.
             if (!shell.status(variable).isActive() || !text.contains("because \"" + variable.name() + "\" is null")) continue;
             String refusal = UNSET.get(variable);
             noteUnsetVariable(shell, refusal);
-            return List.of("`" + variable.name() + "` has no value, because the cell that sets it could not run here.", refusal);
+            return withNote(lines, "An earlier cell could not set `" + variable.name() + "`: " + refusal);
         }
         for (Matcher missing = MISSING.matcher(text); missing.find(); ) {
             String name = missing.group(1).replace('/', '.');
@@ -58,8 +58,12 @@ final class Failures {
         }
         if (NeedsInstallation.latest == null) return lines;
         // It was caught, so it may or may not be the reason for the error.
+        return withNote(lines, "Earlier in this cell: " + NeedsInstallation.latest.getMessage());
+    }
+
+    private static List<String> withNote(List<String> lines, String note) {
         var all = new ArrayList<>(lines);
-        all.add("Earlier in this cell: " + NeedsInstallation.latest.getMessage());
+        all.add(note);
         return all;
     }
 

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,14 @@ class RunFolderTest {
             assertTrue(Files.isSameFile(store.resolve(link), second), link);
             assertFalse(Files.readSymbolicLink(store.resolve(link)).isAbsolute(), "the store may be moved");
         }
+    }
+
+    @Test @DisplayName("have plots that say when a partition ends")
+    void endOfAFault() {
+        var options = Options.of("echo").withNodes(3).withTime(Duration.ofSeconds(3));
+        Examination run = InTheSimulator.run(options.withNemesis(List.of("partition"), Duration.ofSeconds(1)), Echoer::new);
+        String end = Plots.number(run.options().faults().getFirst().until().toMillis() / 1e3);
+        assertTrue(new Plots(run).rate().svg().contains("partition until " + end + " s"));
     }
 
     @Test @Tag("slow") @DisplayName("are all listed when there are 3,000 older ones")

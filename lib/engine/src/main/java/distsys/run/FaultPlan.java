@@ -74,7 +74,7 @@ public final class FaultPlan {
         try {
             array = JSON.readTree(json);
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("the fault plan is no JSON: line " + e.getLocation().getLineNr() + ", column "
+            throw new IllegalArgumentException("the fault plan is not JSON: line " + e.getLocation().getLineNr() + ", column "
                     + e.getLocation().getColumnNr() + ": " + e.getOriginalMessage(), e);
         }
         if (!array.isArray()) throw new IllegalArgumentException("a fault plan is a JSON array of faults, such as [{\"fault\": \"crash\", \"at\": \"1 s\", \"node\": 0}]");

@@ -59,7 +59,7 @@ public final class TraceJson {
             root = JSON.readTree(json);
         } catch (JsonProcessingException e) {
             var where = e.getLocation();
-            throw new IllegalArgumentException("the trace is no JSON: line " + where.getLineNr() + ", column " + where.getColumnNr()
+            throw new IllegalArgumentException("the trace is not JSON: line " + where.getLineNr() + ", column " + where.getColumnNr()
                     + ": " + e.getOriginalMessage(), e);
         }
         if (!root.path("format").asText().equals("distsys trace 1")) {

@@ -98,7 +98,7 @@ public final class Cells {
         try {
             root = new ObjectMapper().readTree(Files.readAllBytes(file));
         } catch (com.fasterxml.jackson.core.JsonProcessingException e) {
-            throw new IllegalArgumentException(file + " is no notebook: it is no JSON");
+            throw new IllegalArgumentException(file + " is not a notebook: it is not valid JSON");
         }
         var sources = new ArrayList<String>();
         for (JsonNode cell : root.path("cells")) {
@@ -108,7 +108,7 @@ public final class Cells {
             for (JsonNode line : cell.path("source")) text.append(line.asText());
             sources.add(text.toString());
         }
-        if (sources.isEmpty()) throw new IllegalArgumentException(file + " is no notebook: it has no code cells");
+        if (sources.isEmpty()) throw new IllegalArgumentException(file + " has no code cells");
         return sources;
     }
 

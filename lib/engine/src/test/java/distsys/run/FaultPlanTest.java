@@ -37,7 +37,7 @@ class FaultPlanTest {
 
     @Test @DisplayName("that is malformed names the fault and what is wrong with it")
     void malformed() {
-        assertTrue(message("[{\"fault\": \"crash\"").startsWith("the fault plan is no JSON: line 1, column "));
+        assertTrue(message("[{\"fault\": \"crash\"").startsWith("the fault plan is not JSON: line 1, column "));
         assertTrue(message("{}").startsWith("a fault plan is a JSON array"));
         assertTrue(message("[{\"fault\": \"crush\"}]").startsWith("fault 1 of the plan: there is no kind \"crush\"; there are [bit-rot, byzantine, clock-drift"));
         assertEquals("fault 2 of the plan (crash): a fault ends after it begins, not at 1 ms when it begins at 2 ms",

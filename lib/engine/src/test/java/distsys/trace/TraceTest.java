@@ -47,7 +47,7 @@ class TraceTest {
         String message = assertThrows(IllegalArgumentException.class, () -> Trace.parse(cut)).getMessage();
         assertEquals("line 19 of the trace cannot be read (an event has at least six columns): 0 0.000000 n0", message);
         String json = assertThrows(IllegalArgumentException.class, () -> TraceJson.read("{\"format\": 1")).getMessage();
-        assertTrue(json.startsWith("the trace is no JSON: line 1, column 13: "), json);
+        assertTrue(json.startsWith("the trace is not JSON: line 1, column 13: "), json);
         assertEquals("this JSON is no trace: it lacks \"format\": \"distsys trace 1\"",
                 assertThrows(IllegalArgumentException.class, () -> TraceJson.read("{\"format\": 1}")).getMessage());
     }

@@ -86,7 +86,7 @@ class InboxTest {
         Files.createSymbolicLink(class1.resolve("fay.ipynb"), Path.of("nowhere"));
         Inbox inbox = Inbox.read(class1, null);
         assertEquals(List.of("ann/15-lock.pdf", "cid.zip", "eve", "fay.ipynb"), List.copyOf(inbox.refused().keySet()));
-        assertEquals(List.of("bob ", "dan The file is a web page, no notebook: was the page saved instead of the file?"),
+        assertEquals(List.of("bob ", "dan The file is a web page, not a notebook: was the page saved instead of the file?"),
                 inbox.submissions().stream().map(s -> s.student() + " " + s.work().problem()).toList());
     }
 

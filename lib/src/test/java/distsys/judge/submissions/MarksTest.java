@@ -53,6 +53,15 @@ class MarksTest {
         assertEquals("8 not graded ", one.of("ann").get(CLOCK).text() + " " + one.of("ann").get(LOCK).text() + " " + one.total("ann"));
     }
 
+    @Test @DisplayName("illustrate the most frequent failure with the report that has the fewest others")
+    void typicalReport(@TempDir Path out) throws Exception {
+        var store = new Store(out.resolve("results"));
+        var all = List.of(graded("ann", CLOCK, 0, 0, "order", "ticks"), graded("bob", CLOCK, 5, 0, "order"));
+        for (Graded one : all) store.write(one.task(), one.result());
+        new Gradebook(out, store, new Marks(all, Map.of(), List.of(), new Deadlines(Map.of(), DUE, 0, 10, List.of()))).follow("");
+        assertTrue(Files.readString(out.resolve("class.html")).contains("“order”</summary>report on bob"));
+    }
+
     private static Deadlines extended(String extension) {
         Roster roster = Roster.of("First name,Last name,Login\nAnn,Doe,ann\nBob,Doe,bob\nCyd,Poe,cyd");
         return GradeOrder.of(".", "--due", DUE.toString(), "--extension", extension).deadlines().resolve(List.of("ann", "bob"), roster);
@@ -80,13 +89,13 @@ class MarksTest {
         assertTrue(message.contains(cause), message);
     }
 
-    private static Graded graded(String student, String exercise, int points, int daysLate) {
+    private static Graded graded(String student, String exercise, int points, int daysLate, String... failing) {
         var work = new Work(List.of(), Map.of(), "", false);
         var submission = new Submission(student, exercise, student, DUE.plus(daysLate, ChronoUnit.DAYS), work);
         var task = new Task(submission, Exercises.named(exercise), "X", student + exercise + daysLate);
         Verdict verdict = points == 10 ? Verdict.PASS : Verdict.FAIL;
-        return new Graded(task, new Result("", "", student, exercise, "", verdict, points, 10, "", List.of(), List.of(), List.of(), "",
-                ""));
+        return new Graded(task, new Result("", "", student, exercise, "", verdict, points, 10, "", List.of(), List.of(failing), List.of(),
+                "report on " + student, ""));
     }
 
     @Test @DisplayName("read times with and without a zone, as nbgrader writes them, too")

@@ -68,7 +68,7 @@ final class ProgressFile {
         } catch (NoSuchFileException none) {
             return Progress.none();
         } catch (JsonProcessingException e) {
-            throw new Unusable("line " + (e.getLocation() == null ? 1 : e.getLocation().getLineNr()) + " is no JSON", true);
+            throw new Unusable("line " + (e.getLocation() == null ? 1 : e.getLocation().getLineNr()) + " is not JSON", true);
         } catch (IOException e) {
             throw new Unusable(file + " cannot be read (" + why(e) + "): what you do is remembered until this kernel ends.", false);
         }

@@ -47,7 +47,7 @@ final class Notebook {
             if (Files.size(file) == 0) return Work.broken(Work.EMPTY, false);
             String text = JavaFiles.text(Files.readAllBytes(file));
             if (text.stripLeading().startsWith("<")) {
-                return Work.broken("The file is a web page, no notebook: was the page saved instead of the file?", false);
+                return Work.broken("The file is a web page, not a notebook: was the page saved instead of the file?", false);
             }
             if (MERGE.stream().allMatch(mark -> mark.matcher(text).find())) {
                 return Work.broken("The file holds the marks of an unfinished merge, such as <<<<<<<. Resolve the conflicts, and hand it in again.",
@@ -57,12 +57,12 @@ final class Notebook {
                 var notebook = new Notebook(json);
                 json.nextToken();
                 notebook.sheet();
-                if (!notebook.hasCells) return Work.broken("The file is no notebook: it has no list of cells.", false);
+                if (!notebook.hasCells) return Work.broken("The file is not a notebook: it has no list of cells.", false);
                 if (notebook.characters > Work.MOST_CODE) return Work.broken(Work.TOO_MUCH_CODE, false);
                 return new Work(notebook.cells, Work.handedIn(notebook.cells), "", false);
             }
         } catch (JsonProcessingException e) {
-            return Work.broken("The file is no JSON, so it is no notebook: was the upload cut off?", false);
+            return Work.broken("The file is not valid JSON, so it is not a notebook: was the upload cut off?", false);
         } catch (IOException e) {
             return Work.broken("The file cannot be read.", false);
         }

@@ -61,7 +61,7 @@ final class Json {
             return event;
         } catch (JsonProcessingException e) {
             long within = e.getLocation() == null ? 0 : e.getLocation().getLineNr() - 1L;
-            throw new HistoryFault(in.name, line + Math.max(0, within), "this is no JSON: "
+            throw new HistoryFault(in.name, line + Math.max(0, within), "this is not JSON: "
                     + e.getOriginalMessage().replaceFirst("(?s)[\\r\\n].*", ""));
         }
     }
