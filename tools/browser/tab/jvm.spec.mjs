@@ -36,6 +36,10 @@ test('the kernel explains the limits of a tab, and can be stopped', { tag: '@fir
   await says('import distsys.algo.counter.*;', /^$/);
 
   await test.step('the debugger is downloaded only when the code is asked for', async () => {
+    if (inFirefox()) { // Puppeteer cannot ask the worker what it has read, so this only checks that the code arrives
+      await touchView({ ...kernel, used: () => [] }).then((showCode) => showCode());
+      return;
+    }
     const showCode = await touchView(kernel), downloaded = await kernel.downloaded(), read = (await showCode()).filter(isOfDebugger);
     expect.soft(read).toEqual(expect.arrayContaining(['distsys/see/code/pane.js', 'distsys/run/tape/Recording$Visit.class']));
     expect.soft(read.filter((name) => downloaded.includes(name)), 'update web/together.txt: see docs/tab.md').toEqual([]);
