@@ -58,7 +58,7 @@ import org.junit.jupiter.api.Order;
                 "counter.addDelta(id(), delta): the delta state for an addition, which may be negative or 0",
                 "counter.merge(news): returns the merged counter",
                 "counter.includes(news): whether merging would change nothing",
-                "spread(news): sends a PnCounter to a few servers, where it arrives in hear"},
+                "spread(news): queues a PnCounter for a few servers, where it arrives in hear"},
         rules = {@Rule(value = "Every Add is answered", mutant = "AnswersOnlyNews"),
                 @Rule(value = "An amount may be negative", mutant = "OneMapForBoth"),
                 @Rule(value = "News that arrives twice counts once", mutant = "SpreadsOperations"),
