@@ -88,6 +88,8 @@ class BenchTest {
     void dataRace() throws Exception {
         String failure = run(new OneQuestion(), BEGIN + "echo 'Goroutine 11 (finished) created at:' >&2; exit 66").failure();
         assertTrue(failure.contains("Go found a data race"), failure);
+        var survived = List.of("Goroutine 11 (running) created at:", "bufio.Scanner: token too long");
+        assertTrue(KnownErrors.explanation(survived).contains("64 KB"));
     }
 
     @Test @DisplayName("ends when the node writes what is no message")
