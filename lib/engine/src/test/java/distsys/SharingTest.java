@@ -97,7 +97,7 @@ class SharingTest {
         assertEquals("cannot read \"" + other + "\": it is no text in UTF-8",
                 assertThrows(UncheckedIOException.class, () -> load(other.toString())).getMessage());
         Files.writeString(other, "hello");
-        assertEquals("\"" + other + "\": this is no trace: its first line is not \"# distsys trace 1\"",
+        assertEquals("\"" + other + "\": this is not a trace: its first line is not \"# distsys trace 1\"",
                 assertThrows(IllegalArgumentException.class, () -> load(other.toString())).getMessage());
         assertFalse(Files.exists(folder.resolve("no")));
     }

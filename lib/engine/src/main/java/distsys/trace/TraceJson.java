@@ -63,7 +63,7 @@ public final class TraceJson {
                     + ": " + e.getOriginalMessage(), e);
         }
         if (!root.path("format").asText().equals("distsys trace 1")) {
-            throw new IllegalArgumentException("this JSON is no trace: it lacks \"format\": \"distsys trace 1\"");
+            throw new IllegalArgumentException("this JSON is not a trace: it lacks \"format\": \"distsys trace 1\"");
         }
         var nodes = new LinkedHashMap<String, NodeId>();
         root.path("nodes").forEach(n -> nodes.put(n.asText(), new NodeId(nodes.size(), TraceText.plain(n.asText()))));

@@ -137,7 +137,7 @@ final class TraceText {
     static Trace read(String text) {
         String[] lines = text.strip().split("\n");
         if (!lines[0].strip().equals(FIRST)) {
-            throw new IllegalArgumentException("this is no trace: its first line is not \"" + FIRST + "\"");
+            throw new IllegalArgumentException("this is not a trace: its first line is not \"" + FIRST + "\"");
         }
         var reader = new Reader();
         for (int i = 1; i < lines.length; i++) reader.line(lines[i].strip(), i + 1);
