@@ -58,14 +58,15 @@ final class KnownErrors {
 
     /** What to append to the failure of a node that wrote these lines last; empty if they hold no known error. */
     static String explanation(List<String> lastLines) {
-        boolean isTooLong = lastLines.stream().anyMatch(line -> line.contains(GO_LINE_TOO_LONG)); // always fatal, unlike a race
-        if (!isTooLong && lastLines.stream().anyMatch(GO_RACE.asPredicate())) {
+        if (lastLines.stream().anyMatch(line -> line.contains(GO_LINE_TOO_LONG))) { // always fatal, unlike a race
+            return "; \"token too long\" means that it received a message longer than Go's bufio.Scanner accepts, 64 KB by default:"
+                    + " keep messages between nodes and stored values smaller (in kafka, a poll may return just the next few messages),"
+                    + " or raise the limit with Scanner.Buffer";
+        }
+        if (lastLines.stream().anyMatch(GO_RACE.asPredicate())) {
             return "; Go found a data race: two goroutines used the same variable without a common lock."
                     + " For both of their lines, search the run's node-logs/ for \"DATA RACE\"";
         }
-        if (!isTooLong) return "";
-        return "; \"token too long\" means that it received a message longer than Go's bufio.Scanner accepts, 64 KB by default:"
-                + " keep messages between nodes and stored values smaller (in kafka, a poll may return just the next few messages),"
-                + " or raise the limit with Scanner.Buffer";
+        return "";
     }
 }
