@@ -194,4 +194,16 @@ class ClassOfPlatformsTest {
         assertEquals(before + "dan,1,not yet,\n", Files.readString(place.resolve("again-graded/gradebook.csv")));
         assertFalse(Files.exists(outdated));
     }
+
+    @Test @DisplayName("gets no column for an exercise that is not due, even if a file cannot be read")
+    void onlyWhatIsDue() throws Exception {
+        Path folder = Files.createDirectories(place.resolve("due"));
+        handIn(folder, "nbgrader", CLASS.getFirst());
+        Submissions.handIn(folder, "ann", "15-lamport-clock", List.of("class LamportClock { }"));
+        Files.writeString(folder.resolve("ann/homework.pdf"), "a scan");
+        Files.writeString(Files.createDirectories(folder.resolve("bob")).resolve("homework.pdf"), "a scan");
+        GradeFolder.grade(GradeOrder.of(folder.toString(), "--exercise", EXERCISE));
+        String marks = Files.readString(place.resolve("due-graded/gradebook.csv"));
+        assertTrue(marks.endsWith(EXERCISE + ",total\nann,1,1\nbob,not graded,\n"), marks);
+    }
 }

@@ -223,7 +223,7 @@ public final class GradeFolder {
     }
 
     private Marks marks(List<Graded> all) {
-        return new Marks(all, handIns.missing(), absent, deadlines);
+        return new Marks(all, handIns.missing(all.stream().map(Graded::task).toList()), absent, deadlines);
     }
 
     private Gradebook book(Marks marks) {

@@ -192,7 +192,8 @@ final class Gradebook {
                 .append(Plural.of(graded.size(), "submission")).append(", ")
                 .append(marked.stream().filter(r -> r.verdict() == Verdict.PASS).count()).append(" with all points, mean ")
                 .append(String.format(Locale.ROOT, "%.1f", marked.stream().mapToInt(Result::points).average().orElse(0)))
-                .append(" of ").append(graded.getFirst().result().outOf()).append("</div>");
+                .append(" of ").append(graded.getFirst().result().outOf())
+                .append(graded.stream().anyMatch(m -> m.late() > m.free()) ? ", before late penalties" : "").append("</div>");
         failures(out, graded);
         out.append("<table><tr><th>student</th><th class='n'>points</th><th>why</th><th>notes (the student sees most of them)</th></tr>");
         byName(all.keySet()).forEach(student -> {
@@ -231,8 +232,8 @@ final class Gradebook {
         var all = new ArrayList<String>();
         if (mark.late() > 0) all.add(late(mark));
         for (String note : mark.result().notes()) all.add(note + ".");
-        if (mark.files() > 1) all.add("Handed in by " + mark.files() + " files; " + mark.graded().task().submission().place() + " counts.");
-        if (mark.late() > 0 && mark.points() != mark.result().points()) all.add(mark.result().points() + " points if it had been in time.");
+        if (mark.files() > 1) all.add("Found in " + mark.files() + " files; " + mark.graded().task().submission().place() + " counts.");
+        if (mark.late() > 0 && mark.points() != mark.result().points()) all.add(mark.result().points() + " points if it had been on time.");
         return String.join(" ", all);
     }
 }

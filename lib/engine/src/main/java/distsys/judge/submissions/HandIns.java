@@ -46,9 +46,6 @@ final class HandIns {
             if (!refusal.assignment().isEmpty()) ids.add(refusal.assignment());
             else unsure.add(refusal.student());
         }
-        // Such a file may be for any exercise for which its student has no mark, and must not count as 0 in a total.
-        Set<String> all = tasks.stream().map(task -> task.exercise().id()).collect(Collectors.toSet());
-        for (String student : unsure) missing.get(student).addAll(all);
     }
 
     private void take(Submission s, Map<String, Map<String, Integer>> usual, Set<String> files) {
@@ -105,9 +102,17 @@ final class HandIns {
         return ungraded;
     }
 
-    /** By student, the exercises that such files are or may be for; a mark from another file counts all the same. */
-    Map<String, Set<String>> missing() {
-        return missing;
+    /**
+     * By student, the exercises that such files are or may be for; a mark from another file counts all the same.
+     *
+     * @param listed the tasks in the gradebook. A file that names no exercise may be for any of theirs, and must not count as 0 in a total.
+     */
+    Map<String, Set<String>> missing(List<Task> listed) {
+        Set<String> possible = listed.stream().map(task -> task.exercise().id()).collect(Collectors.toSet());
+        var all = new TreeMap<String, Set<String>>();
+        missing.forEach((student, ids) -> all.put(student, new TreeSet<>(ids)));
+        for (String student : unsure) all.get(student).addAll(possible);
+        return all;
     }
 
     /** By student, what of theirs was not graded, and why. */
