@@ -114,7 +114,7 @@ class ReadyHandler(APIHandler):
     @authenticated
     @authorized
     async def get(self) -> None:
-        self.finish({"isReady": not kernel.is_pending()})
+        self.finish({"isReady": not kernel.is_pending(), "hasFailed": first_start.FAILED.exists()})
 
 
 class ExercisesHandler(APIHandler):

@@ -6,13 +6,22 @@ import { notebookCell } from '../touching.mjs';
 
 const PATH = '0-start-here/00-start-here.ipynb', SETUP_MS = 900_000;
 
-test('the page reports when set-up is running or has stopped', async ({ page, lab }) => {
-  let hasStopped = false;
-  await page.route(/\/distsys\/ready/, (route) => hasStopped ? route.abort() : route.fulfill({ json: { isReady: false } }));
+test('the page follows set-up through a failure and a restart', async ({ page, lab }) => {
+  const notice = (hasText) => page.locator('.Toastify__toast', { hasText }), running = { isReady: false };
+  let json = running;
+  await page.route(/\/distsys\/ready/, (route) => json ? route.fulfill({ json }) : route.abort());
   await lab.showWithoutKernel(PATH);
-  await expectSeen(page.locator('.Toastify__toast', { hasText: 'Java is still being set up' }));
-  hasStopped = true;
-  await expectSeen(page.locator('.Toastify__toast', { hasText: 'Set-up has stopped' }));
+  await expectSeen(notice('Java is still being set up'));
+  for (const stopped of [{ isReady: false, hasFailed: true }, null]) {
+    json = stopped;
+    await expectSeen(notice('Set-up has stopped'));
+    await expect(notice('Java is still being set up')).toHaveCount(0);
+    json = running;
+    await expect(notice('Set-up has stopped')).toHaveCount(0);
+    await expectSeen(notice('Java is still being set up'));
+  }
+  json = { isReady: true };
+  await expect(notice('Java is still being set up')).toHaveCount(0);
 });
 
 test('in a fresh clone, a cell that is run at once gives its result', { tag: '@full' }, async ({ page }) => {

@@ -33,7 +33,7 @@ def status(chains: Iterable[Chain], now: float) -> str:
         return ""
     steps, spent = max(busy, key=lambda one: sum(step.seconds for step in one[0]) - one[1])
     left = sum(step.seconds for step in steps) - spent
-    return f"  {steps[0].title}: {spent:.0f} s, " + (f"about {left:.0f} s to go" if left >= 1 else "longer than usual")
+    return f"  {steps[0].title}: {spent:.0f} s, " + (f"about {max(left, 1):.0f} s to go" if left > -1 else "longer than usual")
 
 
 def ensure_together(*chains: Sequence[Step]) -> None:

@@ -8,7 +8,7 @@ from threading import Thread
 
 from ..base.cli_parser import Parser
 from ..base.failure import WRONG_USE, YES, Failure
-from ..base.paths import DESK, NOTEBOOKS, OURS, ROOT, SOLUTIONS, WELCOME
+from ..base.paths import COMMAND, DESK, NOTEBOOKS, OURS, ROOT, SOLUTIONS, WELCOME
 from ..base.say import progress
 from ..content import contents, routes
 from ..content.lessons import find_notebook
@@ -89,7 +89,14 @@ def needs_cache(arguments: list[str]) -> bool:
 
 
 def rest_of_setup(lab: server.Server) -> AbstractContextManager[None]:
-    first_start.wait(until=lambda: lab.process.poll() is not None)
+    try:
+        first_start.wait(until=lambda: lab.process.poll() is not None)
+    except SystemExit:  # the learner may be typing, and only the server can save that
+        progress("No cell can run yet, but JupyterLab stays open and saves your edits.\n"
+                 f"Press Ctrl-C, fix the problem above, and run {COMMAND} lab again. {COMMAND} doctor checks this machine.")
+        with suppress(KeyboardInterrupt):
+            lab.process.wait()
+        raise
     return setup.cache_meanwhile() if lab.process.poll() is None else nullcontext()
 
 
@@ -98,6 +105,7 @@ def main(arguments: list[str]) -> int:
     if already := running(options.port):  # its notebooks are open: what is new comes to the desk at the next start
         progress("JupyterLab is running already, in another terminal; Ctrl-C there ends it.")
         already.show(start_page(options.notebook), options.json, not options.no_browser)
+        first_start.wait(until=lambda: False)  # if its set-up has failed, this is the next attempt
         return YES
     address = server.new_address(options.port)
     tidy_desk()

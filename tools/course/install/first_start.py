@@ -9,15 +9,17 @@ import signal
 import sys
 import time
 from collections.abc import Callable
+from contextlib import suppress
 
 from ..base.failure import INTERRUPTED
-from ..base.paths import TOOLS
+from ..base.paths import STATE, TOOLS
 from ..base.steps import due
 from . import environment, extension, kernel, library, temurin
 
 CHILD = "DISTSYS_SETUP_PID"  # empty unless the set-up is running
 FLAG = "--beside-lab"
 POLL_SECONDS = 0.1
+FAILED = STATE / "setup-failed"  # exists from a failure until the next attempt, so that the server can tell its pages
 
 
 def applies() -> bool:
@@ -38,6 +40,7 @@ def begin() -> None:
 
 def spawn(command: list[str]) -> None:
     """In a process group of its own, so that only `stop` interrupts it, and only once. A Popen might reap it before `wait` does."""
+    FAILED.unlink(missing_ok=True)
     no_input = (os.POSIX_SPAWN_OPEN, 0, os.devnull, os.O_RDONLY, 0)
     # With SIGTTOU blocked, a background group may always write to the terminal (POSIX, XBD 11.1.4).
     child = os.posix_spawn(command[0], command, os.environ, file_actions=[no_input], setpgroup=0, setsigmask=[signal.SIGTTOU])
@@ -53,6 +56,8 @@ def wait(until: Callable[[], bool]) -> None:
             continue
         del os.environ[CHILD]
         if code := os.waitstatus_to_exitcode(status):
+            with suppress(OSError):  # a full disk may be the cause
+                FAILED.touch()
             sys.exit(code if code > 0 else INTERRUPTED)
 
 

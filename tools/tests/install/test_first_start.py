@@ -9,10 +9,15 @@ from pathlib import Path
 from unittest import mock
 
 from course import lab_server
+from course.desk import lab
 from course.install import environment, first_start, kernel
 
 
 class TheChild(unittest.TestCase):
+    def setUp(self):
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.enterContext(mock.patch.object(first_start, "FAILED", folder / "failed"))
+
     def spawn(self, code):
         first_start.spawn([sys.executable, "-c", code])
         self.addCleanup(first_start.stop)
@@ -23,6 +28,18 @@ class TheChild(unittest.TestCase):
         with self.assertRaises(SystemExit) as ended:
             first_start.wait(until=lambda: False)
         self.assertEqual(ended.exception.code, 3)
+
+    def test_its_failure_leaves_jupyterlab_open_until_ctrl_c(self):
+        self.spawn("raise SystemExit(3)")
+        server = mock.Mock(**{"process.poll.return_value": None, "process.wait.side_effect": KeyboardInterrupt})
+        with mock.patch.object(lab, "progress") as said, self.assertRaises(SystemExit) as ended:
+            lab.rest_of_setup(server)
+        server.process.wait.assert_called_once()
+        self.assertIn("lab again", said.call_args.args[0])
+        self.assertEqual(ended.exception.code, 3)
+        self.assertTrue(first_start.FAILED.exists())
+        self.spawn("pass")
+        self.assertFalse(first_start.FAILED.exists())
 
     def test_its_success_ends_the_wait(self):
         self.spawn("pass")

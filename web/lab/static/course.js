@@ -30,12 +30,17 @@ export class Course {
     return this.#built.get(panel);
   }
 
-  /** Promises false while set-up is still building the library. */
-  isReady() { return this.#ask('ready').then(({ isReady }) => isReady, () => true); }
-
-  /** Rejects if the server ends first. It polls, since a waiting request would take up one of the browser's few connections. */
-  async untilReady() {
-    while (!(await this.#ask('ready')).isReady) await new Promise((resolve) => { setTimeout(resolve, 500); });
+  /**
+   * Outlasts a failed set-up and the restart that follows it; meanwhile, it keeps calling `report(hasStopped)`.
+   * It polls, since a waiting request would take up one of the browser's few connections.
+   */
+  async untilReady(report = () => {}) {
+    let state = await this.#ask('ready').catch(() => ({ isReady: true })); // no sign of a set-up, so let the caller's request fail
+    while (!state.isReady) {
+      report(Boolean(state.hasFailed));
+      await new Promise((resolve) => { setTimeout(resolve, 500); });
+      state = await this.#ask('ready').catch(() => ({ hasFailed: true }));
+    }
   }
 
   /** Promises the exercises by id, each with its `stages`. Rejects with a sentence. */

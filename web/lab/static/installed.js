@@ -8,6 +8,12 @@ import { runPrerequisites } from './prerequisites.js';
 import { showPreviews } from './previews.js';
 import { addReview } from './review-tab.js';
 
+const SETUP = {
+  running: { message: 'Java is still being set up. Start reading; the lesson’s cells will wait for it.', type: 'in-progress' },
+  stopped: { message: 'Set-up has stopped. The terminal says why.', type: 'error' },
+  done: { message: 'Java is ready.', type: 'success', autoClose: 3000 },
+};
+
 /** Errors and the debugger cite lines by number. The View menu can still hide them. */
 function showLineNumbers({ content }) {
   content.editorConfig = { ...content.editorConfig, code: { ...content.editorConfig.code, lineNumbers: true } };
@@ -30,13 +36,16 @@ function startKernelWhenShown({ context, sessionContext }, { app, tracker }) {
 async function waitForSetup({ sessions }, course, Notification) {
   // The server would wait too, but after a reload it would then start two kernels for one notebook.
   const startNew = sessions.startNew.bind(sessions);
-  sessions.startNew = (...options) => course.untilReady().catch(() => {}).then(() => startNew(...options));
-  if (await course.isReady()) return;
-  Notification.promise(course.untilReady(), {
-    pending: { message: 'Java is still being set up. Start reading; the lesson’s cells will wait for it.', options: { autoClose: false } },
-    success: { message: () => 'Java is ready.', options: { autoClose: 3000 } },
-    error: { message: () => 'Set-up has stopped. The terminal says why.', options: { autoClose: false } },
-  });
+  sessions.startNew = (...options) => course.untilReady().then(() => startNew(...options));
+  let shown, id;
+  const show = (notice) => {
+    if (notice === shown) return;
+    if (shown) Notification.dismiss(id);
+    shown = notice;
+    id = Notification.emit(notice.message, notice.type, { autoClose: notice.autoClose ?? false });
+  };
+  await course.untilReady((hasStopped) => show(hasStopped ? SETUP.stopped : SETUP.running));
+  if (shown) show(SETUP.done);
 }
 
 /** Promises the function that activates it. `shared(name)` promises one of JupyterLab's modules; for `paths`, see course.js. */
