@@ -90,7 +90,7 @@ final class Conversation<S> {
     /** The cards show what the clock returned, which need not be what it stored. So they must not borrow the name of its field. */
     static Description view() {
         Description none = Description.NONE;
-        var cards = new Description.Cards(null, null, null, List.of(new Description.Row("last returned", Template.of("{time} | none"))));
+        var cards = new Description.Cards(null, null, null, List.of(new Description.Row("last returned", Template.of("{returned} | none"))));
         return new Description(null, "Each Note carries the stamp of its sending.", cards, none.messages(), none.places(), none.focus(),
                 List.of());
     }
@@ -108,10 +108,11 @@ final class Conversation<S> {
 
     /** A process that does something {@code acts} times, at random moments. */
     private static <S> Node<Msg> talker(Clock<S> clock, int acts, List<S> stamps) {
-        // A local class, because what it captures is no part of a node's state, which the trace shows: time is all there is to see.
+        // A local class, because what it captures is no part of a node's state, which the trace shows.
         class Talker extends Node<Msg> {
             private int left = acts;
-            private S time;
+            /** Not named like the clock's own field, which the learner may have forgotten to set. */
+            private S returned;
 
             @Override protected void start() {
                 actLater();
@@ -122,14 +123,15 @@ final class Conversation<S> {
                 switch (msg) {
                     case Act() -> {
                         left--;
-                        stamps.add(time = clock.tick());
+                        stamps.add(returned = clock.tick());
                         // In a run of one act each that act is a message: the shortest run in which clocks can meet.
-                        if (acts == 1 || random().chance(0.6)) send(anyPeer(), new Note(time)); else log("event, stamped " + time);
+                        if (acts == 1 || random().chance(0.6)) send(anyPeer(), new Note(returned));
+                        else log("event, stamped " + returned);
                         actLater();
                     }
                     case Note(Object stamp) -> {
-                        stamps.add(time = clock.receive((S) stamp));
-                        log("received, stamped " + time);
+                        stamps.add(returned = clock.receive((S) stamp));
+                        log("received, stamped " + returned);
                     }
                 }
             }
