@@ -20,8 +20,9 @@
     <!-- equal sources give an equal jar -->
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
     <junit.version>6.1.3</junit.version>
-    <!-- Grading whole classes takes minutes. -DexcludedGroups=none runs that too; -DexcludedGroups=grading,slow is quickest. -->
-    <excludedGroups>grading</excludedGroups>
+    <!-- Grading whole classes takes minutes. -DexcludedGroups=full runs that too; -DexcludedGroups=grading,full,slow is quickest. -->
+    <excludedGroups>grading,full</excludedGroups>
+    <tests.seconds>3600</tests.seconds>
   </properties>
 
   <!-- What both modules of lib/ use; each says why. -->
@@ -65,7 +66,7 @@
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
           <configuration>
             <forkCount>2</forkCount>  <!-- a JVM for each core, so none is left for a concurrent collector; test classes share no state -->
-            <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
+            <forkedProcessTimeoutInSeconds>${tests.seconds}</forkedProcessTimeoutInSeconds>
             <argLine>-ea --add-opens java.base/java.util=ALL-UNNAMED -Djava.awt.headless=true -Xshare:auto -XX:+UseSerialGC -Xmn400m</argLine>
             <environmentVariables><LC_ALL>C.UTF-8</LC_ALL></environmentVariables>  <!-- tests write files with accented names -->
           </configuration>
@@ -78,6 +79,15 @@
   </build>
 
   <profiles>
+    <!-- See Depth.java. It takes hours. -->
+    <profile>
+      <id>full-depth</id>
+      <activation><property><name>distsys.depth</name><value>full</value></property></activation>
+      <properties>
+        <excludedGroups>grading</excludedGroups>
+        <tests.seconds>21600</tests.seconds>
+      </properties>
+    </profile>
     <!-- One sentence in place of a compiler error. As a profile, so that set-up need not download the plugin. -->
     <profile>
       <id>old-jdk</id>
