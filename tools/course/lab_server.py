@@ -96,7 +96,7 @@ class ReviewHandler(APIHandler):
 
 
 def hold_back_kernels(server: ServerApp) -> None:
-    """The first ./course lab starts this server during set-up, and ends it if set-up fails. Only our own page knows to wait."""
+    """The first ./course lab starts this server during set-up. Only our own page knows to wait."""
     manager: Any = server.kernel_manager
     start_kernel = manager.start_kernel
 

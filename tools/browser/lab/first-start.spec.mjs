@@ -20,7 +20,8 @@ test('the page follows set-up through a failure and a restart', async ({ page, l
     await expect(notice('Set-up has stopped')).toHaveCount(0);
     await expectSeen(notice('Java is still being set up'));
   }
-  json = { isReady: true };
+  json = await (await fetch(`${lab.origin}/distsys/ready?token=${lab.token}`)).json();
+  expect(json).toEqual({ isReady: true, hasFailed: expect.any(Boolean) });
   await expect(notice('Java is still being set up')).toHaveCount(0);
 });
 

@@ -94,9 +94,7 @@ def rest_of_setup(lab: server.Server) -> AbstractContextManager[None]:
     except SystemExit:  # the learner may be typing, and only the server can save that
         progress("No cell can run yet, but JupyterLab stays open and saves your edits.\n"
                  f"Press Ctrl-C, fix the problem above, and run {COMMAND} lab again. {COMMAND} doctor checks this machine.")
-        with suppress(KeyboardInterrupt):
-            lab.process.wait()
-        raise
+        return nullcontext()
     return setup.cache_meanwhile() if lab.process.poll() is None else nullcontext()
 
 

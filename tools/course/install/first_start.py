@@ -19,7 +19,7 @@ from . import environment, extension, kernel, library, temurin
 CHILD = "DISTSYS_SETUP_PID"  # empty unless the set-up is running
 FLAG = "--beside-lab"
 POLL_SECONDS = 0.1
-FAILED = STATE / "setup-failed"  # exists from a failure until the next attempt, so that the server can tell its pages
+FAILED = STATE / "setup-failed"  # exists from a failure until the next `spawn`, so that the server can tell its pages
 
 
 def applies() -> bool:
@@ -56,8 +56,7 @@ def wait(until: Callable[[], bool]) -> None:
             continue
         del os.environ[CHILD]
         if code := os.waitstatus_to_exitcode(status):
-            with suppress(OSError):  # a full disk may be the cause
-                FAILED.touch()
+            note_failure()
             sys.exit(code if code > 0 else INTERRUPTED)
 
 
@@ -65,3 +64,9 @@ def stop() -> None:
     if child := os.environ.pop(CHILD, ""):
         os.kill(int(child), signal.SIGTERM)
         os.waitpid(int(child), 0)
+        note_failure()  # another terminal's server may still be waiting
+
+
+def note_failure() -> None:
+    with suppress(OSError):  # a full disk may be the cause
+        FAILED.touch()

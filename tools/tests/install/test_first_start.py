@@ -29,17 +29,19 @@ class TheChild(unittest.TestCase):
             first_start.wait(until=lambda: False)
         self.assertEqual(ended.exception.code, 3)
 
-    def test_its_failure_leaves_jupyterlab_open_until_ctrl_c(self):
+    def test_its_failure_leaves_jupyterlab_open(self):
         self.spawn("raise SystemExit(3)")
-        server = mock.Mock(**{"process.poll.return_value": None, "process.wait.side_effect": KeyboardInterrupt})
-        with mock.patch.object(lab, "progress") as said, self.assertRaises(SystemExit) as ended:
-            lab.rest_of_setup(server)
-        server.process.wait.assert_called_once()
-        self.assertIn("lab again", said.call_args.args[0])
-        self.assertEqual(ended.exception.code, 3)
+        server = mock.Mock(**{"process.poll.return_value": None})
+        with mock.patch.object(lab, "progress") as said, lab.rest_of_setup(server):
+            self.assertIn("lab again", said.call_args.args[0])
         self.assertTrue(first_start.FAILED.exists())
         self.spawn("pass")
         self.assertFalse(first_start.FAILED.exists())
+
+    def test_a_second_terminal_waits_for_its_own_attempt(self):
+        self.spawn("raise SystemExit(3)")
+        with mock.patch.multiple(lab, running=mock.Mock(), start_page=mock.Mock(), progress=mock.Mock()):
+            self.assertRaisesRegex(SystemExit, "3", lab.main, [])
 
     def test_its_success_ends_the_wait(self):
         self.spawn("pass")
@@ -52,6 +54,7 @@ class TheChild(unittest.TestCase):
         self.assertEqual(os.getpgid(child), child)
         first_start.stop()
         self.assertRaises(ProcessLookupError, os.getpgid, child)
+        self.assertTrue(first_start.FAILED.exists())
 
 
 class TheServer(unittest.IsolatedAsyncioTestCase):

@@ -57,6 +57,7 @@ class Together(InAFolder):
     def test_the_status_is_that_of_the_chain_that_takes_longest(self):
         chains = [Chain([step("a", seconds=10)], 0), Chain([step("b", seconds=20), step("c", seconds=5)], 2), Chain([], 0)]
         self.assertEqual(status(chains, 6), "  doing b: 4 s, about 21 s to go")
+        self.assertEqual(status(chains, 27), "  doing b: 25 s, about 1 s to go")
         self.assertEqual(status(chains, 60), "  doing b: 58 s, longer than usual")
 
     def test_the_doctor_finds_no_fault_in_what_is_not_set_up_yet(self):

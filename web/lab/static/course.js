@@ -2,6 +2,7 @@
 import { today } from './practice.js';
 
 const UNREACHABLE = 'The server does not respond. Is JupyterLab still running in its terminal?';
+export const SETUP_STOPPED = 'Set-up has stopped. The terminal says why.';
 
 export class Course {
   #built = new WeakMap();
@@ -45,8 +46,9 @@ export class Course {
 
   /** Promises the exercises by id, each with its `stages`. Rejects with a sentence. */
   async catalog() {
-    const catalog = this.#catalog ?? await this.untilReady().then(() => this.#ask('exercises/catalog'))
-      .catch(() => ({ problem: UNREACHABLE }));
+    if (this.#catalog) return this.#catalog;
+    await this.untilReady((hasStopped) => { if (hasStopped) throw new Error(SETUP_STOPPED); });
+    const catalog = await this.#ask('exercises/catalog').catch(() => ({ problem: UNREACHABLE }));
     if (catalog.problem) throw new Error(catalog.problem);
     return this.#catalog = catalog;
   }
