@@ -67,7 +67,7 @@ public record Envelope(String src, String dest, Map<String, Object> body) {
         try {
             return JSON.writeValueAsString(all);
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("this is not JSON: " + body + " (" + e.getOriginalMessage() + ")", e);
+            throw new IllegalArgumentException("this cannot be written as JSON: " + body + " (" + e.getOriginalMessage() + ")", e);
         }
     }
 }

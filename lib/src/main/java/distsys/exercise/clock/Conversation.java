@@ -108,10 +108,10 @@ final class Conversation<S> {
 
     /** A process that does something {@code acts} times, at random moments. */
     private static <S> Node<Msg> talker(Clock<S> clock, int acts, List<S> stamps) {
-        // A local class, because what it captures is no part of a node's state, which the trace shows.
+        // A local class, because what it captures is not part of a node's state, which the trace shows.
         class Talker extends Node<Msg> {
             private int left = acts;
-            /** Not named like the clock's own field, which the learner may have forgotten to set. */
+            /** Named differently from the clock's own field, which the learner may have forgotten to set. */
             private S returned;
 
             @Override protected void start() {

@@ -201,9 +201,14 @@ class ClassOfPlatformsTest {
         handIn(folder, "nbgrader", CLASS.getFirst());
         Submissions.handIn(folder, "ann", "15-lamport-clock", List.of("class LamportClock { }"));
         Files.writeString(folder.resolve("ann/homework.pdf"), "a scan");
+        Files.writeString(Files.createDirectories(folder.resolve("ann/15-lock")).resolve("15-lock.ipynb"), "");
         Files.writeString(Files.createDirectories(folder.resolve("bob")).resolve("homework.pdf"), "a scan");
         GradeFolder.grade(GradeOrder.of(folder.toString(), "--exercise", EXERCISE));
         String marks = Files.readString(place.resolve("due-graded/gradebook.csv"));
         assertTrue(marks.endsWith(EXERCISE + ",total\nann,1,1\nbob,not graded,\n"), marks);
+
+        GradeFolder.grade(GradeOrder.of(folder.toString(), "--exercise", "15-vector-clock"));
+        marks = Files.readString(place.resolve("due-graded/gradebook.csv"));
+        assertTrue(marks.contains(",15-vector-clock,total\nann,1,not graded,\n"), marks);
     }
 }

@@ -188,12 +188,13 @@ final class Gradebook {
         List<Mark> graded = all.values().stream().filter(m -> m.result() != null).toList();
         if (graded.isEmpty()) return;
         List<Result> marked = graded.stream().map(Mark::result).filter(r -> r.verdict() != Verdict.FAULT).toList();
+        boolean isPenalized = graded.stream().anyMatch(m -> m.late() > 0 && m.points() < m.result().points());
         out.append("<div class='card'><h2>").append(Markup.xml(graded.getFirst().result().title())).append("</h2><div class='sub'>")
                 .append(Plural.of(graded.size(), "submission")).append(", ")
                 .append(marked.stream().filter(r -> r.verdict() == Verdict.PASS).count()).append(" with all points, mean ")
                 .append(String.format(Locale.ROOT, "%.1f", marked.stream().mapToInt(Result::points).average().orElse(0)))
                 .append(" of ").append(graded.getFirst().result().outOf())
-                .append(graded.stream().anyMatch(m -> m.late() > m.free()) ? ", before late penalties" : "").append("</div>");
+                .append(isPenalized ? ", before late penalties" : "").append("</div>");
         failures(out, graded);
         out.append("<table><tr><th>student</th><th class='n'>points</th><th>why</th><th>notes (the student sees most of them)</th></tr>");
         byName(all.keySet()).forEach(student -> {

@@ -104,14 +104,17 @@ final class HandIns {
 
     /**
      * By student, the exercises that such files are or may be for; a mark from another file counts all the same.
+     * A file that names no exercise may be for any that is due, and must not count as 0 in a total.
      *
-     * @param listed the tasks in the gradebook. A file that names no exercise may be for any of theirs, and must not count as 0 in a total.
+     * @param listed the tasks in the gradebook. Their exercises are due, and so are those that were asked for.
      */
     Map<String, Set<String>> missing(List<Task> listed) {
-        Set<String> possible = listed.stream().map(task -> task.exercise().id()).collect(Collectors.toSet());
+        var due = new HashSet<>(asked);
+        for (Task task : listed) due.add(task.exercise().id());
         var all = new TreeMap<String, Set<String>>();
         missing.forEach((student, ids) -> all.put(student, new TreeSet<>(ids)));
-        for (String student : unsure) all.get(student).addAll(possible);
+        for (String student : unsure) all.get(student).addAll(due);
+        if (!asked.isEmpty()) all.values().forEach(ids -> ids.retainAll(due));
         return all;
     }
 
