@@ -90,7 +90,7 @@ final class Conversation<S> {
     /** The cards show what the clock returned, which need not be what it stored. So they must not borrow the name of its field. */
     static Description view() {
         Description none = Description.NONE;
-        var cards = new Description.Cards(null, null, null, List.of(new Description.Row("last returned", Template.of("{returned} | none"))));
+        var cards = new Description.Cards(null, null, null, List.of(new Description.Row("last returned", Template.of("{lastStamp} | none"))));
         return new Description(null, "Each Note carries the stamp of its sending.", cards, none.messages(), none.places(), none.focus(),
                 List.of());
     }
@@ -112,7 +112,7 @@ final class Conversation<S> {
         class Talker extends Node<Msg> {
             private int left = acts;
             /** Named differently from the clock's own field, which the learner may have forgotten to set. */
-            private S returned;
+            private S lastStamp;
 
             @Override protected void start() {
                 actLater();
@@ -123,15 +123,15 @@ final class Conversation<S> {
                 switch (msg) {
                     case Act() -> {
                         left--;
-                        stamps.add(returned = clock.tick());
+                        stamps.add(lastStamp = clock.tick());
                         // In a run of one act each that act is a message: the shortest run in which clocks can meet.
-                        if (acts == 1 || random().chance(0.6)) send(anyPeer(), new Note(returned));
-                        else log("event, stamped " + returned);
+                        if (acts == 1 || random().chance(0.6)) send(anyPeer(), new Note(lastStamp));
+                        else log("event, stamped " + lastStamp);
                         actLater();
                     }
                     case Note(Object stamp) -> {
-                        stamps.add(returned = clock.receive((S) stamp));
-                        log("received, stamped " + returned);
+                        stamps.add(lastStamp = clock.receive((S) stamp));
+                        log("received, stamped " + lastStamp);
                     }
                 }
             }
