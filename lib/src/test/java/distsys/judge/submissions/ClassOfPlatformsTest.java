@@ -207,8 +207,9 @@ class ClassOfPlatformsTest {
         String marks = Files.readString(place.resolve("due-graded/gradebook.csv"));
         assertTrue(marks.endsWith(EXERCISE + ",total\nann,1,1\nbob,not graded,\n"), marks);
 
-        GradeFolder.grade(GradeOrder.of(folder.toString(), "--exercise", "15-vector-clock"));
+        // Ann's scan may hold the answer that scores 0 here, and the one that is missing.
+        GradeFolder.grade(GradeOrder.of(folder.toString(), "--exercise", "15-lamport-clock", "--exercise", "15-vector-clock"));
         marks = Files.readString(place.resolve("due-graded/gradebook.csv"));
-        assertTrue(marks.contains(",15-vector-clock,total\nann,1,not graded,\n"), marks);
+        assertTrue(marks.contains(",15-vector-clock,total\nann,1,not graded,not graded,\n"), marks);
     }
 }

@@ -151,9 +151,11 @@ final class Gradebook {
         var out = new StringBuilder(HEAD.formatted("", Markup.xml(student), Markup.xml(student)));
         own.forEach((_, mark) -> {
             if (mark.result() == null) return;
-            out.append("<section style='margin:0 0 28px'>").append(store.read(mark.graded().task()).page());
+            out.append("<section style='margin:0 0 28px'>");
+            if (mark.state().equals(Marks.UNREAD)) line(out, "This has no mark yet, because another of your files could not be read.");
+            else if (mark.late() > 0) line(out, late(mark) + " That leaves " + Marks.text(mark.points()) + " of the points below.");
+            out.append(store.read(mark.graded().task()).page());
             for (String note : mark.result().notes()) line(out, "Note: " + note + ".");
-            if (mark.late() > 0) line(out, late(mark) + " " + Marks.text(mark.points()) + " points are left.");
             out.append("</section>");
         });
         for (String problem : problems.getOrDefault(student, List.of())) line(out, "Not graded: " + problem);
@@ -187,7 +189,8 @@ final class Gradebook {
     private void exercise(StringBuilder out, SortedMap<String, Mark> all) {
         List<Mark> graded = all.values().stream().filter(m -> m.result() != null).toList();
         if (graded.isEmpty()) return;
-        List<Result> marked = graded.stream().map(Mark::result).filter(r -> r.verdict() != Verdict.FAULT).toList();
+        List<Result> marked = graded.stream().filter(m -> !m.state().equals(Marks.UNREAD)).map(Mark::result)
+                .filter(r -> r.verdict() != Verdict.FAULT).toList();
         boolean isPenalized = graded.stream().anyMatch(m -> m.late() > 0 && m.points() < m.result().points());
         out.append("<div class='card'><h2>").append(Markup.xml(graded.getFirst().result().title())).append("</h2><div class='sub'>")
                 .append(Plural.of(graded.size(), "submission")).append(", ")

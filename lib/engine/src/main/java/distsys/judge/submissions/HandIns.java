@@ -103,7 +103,7 @@ final class HandIns {
     }
 
     /**
-     * By student, the exercises that such files are or may be for; a mark from another file counts all the same.
+     * By student, the exercises that such files are or may be for; points from another file count all the same.
      * A file that names no exercise may be for any that is due, and must not count as 0 in a total.
      *
      * @param listed the tasks in the gradebook. Their exercises are due, and so are those that were asked for.

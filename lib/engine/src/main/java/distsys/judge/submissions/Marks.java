@@ -86,7 +86,9 @@ final class Marks {
             int late = late(best), given = Math.min(free, late);
             free -= given;
             double left = Math.max(0, best.result().points() - deadlines.cost(late - given, best.result().outOf()));
-            String state = best.result().verdict() == Verdict.FAULT ? FAULT : "";
+            // The 0 may be that of an untouched copy, while the answer is in a file that could not be read.
+            boolean isInDoubt = best.result().points() == 0 && marks.containsKey(exercise);
+            String state = best.result().verdict() == Verdict.FAULT ? FAULT : isInDoubt ? UNREAD : "";
             marks.put(exercise, new Mark(state, best, Math.round(left * 10) / 10.0, late, given, files.size()));
         }
     }
