@@ -2,7 +2,7 @@
 import { today } from './practice.js';
 
 const UNREACHABLE = 'The server does not respond. Is JupyterLab still running in its terminal?';
-export const SETUP_STOPPED = 'Set-up has stopped. The terminal says why.';
+const NOT_SET_UP = 'Java was not ready. Once set-up has finished, open the exercise again.';
 
 export class Course {
   #built = new WeakMap();
@@ -47,7 +47,7 @@ export class Course {
   /** Promises the exercises by id, each with its `stages`. Rejects with a sentence. */
   async catalog() {
     if (this.#catalog) return this.#catalog;
-    await this.untilReady((hasStopped) => { if (hasStopped) throw new Error(SETUP_STOPPED); });
+    await this.untilReady((hasStopped) => { if (hasStopped) throw new Error(NOT_SET_UP); });
     const catalog = await this.#ask('exercises/catalog').catch(() => ({ problem: UNREACHABLE }));
     if (catalog.problem) throw new Error(catalog.problem);
     return this.#catalog = catalog;

@@ -1,7 +1,7 @@
 // What the extension adds where the course is installed on the server.
 import { saveEdits } from './autosave.js';
 import { addCoursePanel } from './course-panel.js';
-import { Course, SETUP_STOPPED } from './course.js';
+import { Course } from './course.js';
 import { element } from './element.js';
 import { addExercisePanel } from './exercise-panel.js';
 import { runPrerequisites } from './prerequisites.js';
@@ -10,7 +10,7 @@ import { addReview } from './review-tab.js';
 
 const SETUP = {
   running: { message: 'Java is still being set up. Start reading; the lesson’s cells will wait for it.', type: 'in-progress' },
-  stopped: { message: SETUP_STOPPED, type: 'error' },
+  stopped: { message: 'Set-up has stopped. The terminal says why.', type: 'error' },
   done: { message: 'Java is ready.', type: 'success', autoClose: 3000 },
 };
 
