@@ -44,7 +44,7 @@ def parser() -> argparse.ArgumentParser:
                                                                       "for one exercise. May be repeated")
     group.add_argument("--extension", metavar="STUDENT=TIME", action="append",
                        help="a later deadline for one student; or STUDENT/15-lock=TIME, for one exercise. May be repeated")
-    group.add_argument("--late", metavar="PERCENT", help="what each day that has begun takes off an exercise's points (10)")
+    group.add_argument("--late", metavar="PERCENT", help="what each day that has begun takes off an exercise's maximum (10)")
     group.add_argument("--late-days", metavar="DAYS", help="so many of them are free for each student, over all exercises together (0)")
     group.add_argument("--share", metavar="PART/PARTS", help="do one part of the work, such as 3/40, in a folder for results that all parts share")
     group.add_argument("--per-student", action="store_true", default=None, help="each student's answers run on seeds of their own")

@@ -90,7 +90,8 @@ final class Conversation<S> {
     /** The cards show what the clock returned, which need not be what it stored. So they must not borrow the name of its field. */
     static Description view() {
         Description none = Description.NONE;
-        var cards = new Description.Cards(null, null, null, List.of(new Description.Row("last returned", Template.of("{lastStamp} | none"))));
+        var row = new Description.Row("last returned", Template.of("{lastStamp} | none"));
+        var cards = new Description.Cards(null, null, null, List.of(row));
         return new Description(null, "Each Note carries the stamp of its sending.", cards, none.messages(), none.places(), none.focus(),
                 List.of());
     }

@@ -207,9 +207,9 @@ class ClassOfPlatformsTest {
         String marks = Files.readString(place.resolve("due-graded/gradebook.csv"));
         assertTrue(marks.endsWith(EXERCISE + ",total\nann,1,1\nbob,not graded,\n"), marks);
 
-        // Ann's scan may hold the answer that scores 0 here, and the one that is missing.
+        // Ann's scan may hold the answer that scores 0 here. An exercise that nobody has handed in gets no column.
         GradeFolder.grade(GradeOrder.of(folder.toString(), "--exercise", "15-lamport-clock", "--exercise", "15-vector-clock"));
         marks = Files.readString(place.resolve("due-graded/gradebook.csv"));
-        assertTrue(marks.contains(",15-vector-clock,total\nann,1,not graded,not graded,\n"), marks);
+        assertTrue(marks.contains(",15-lamport-clock,total\nann,1,not graded,\n"), marks);
     }
 }

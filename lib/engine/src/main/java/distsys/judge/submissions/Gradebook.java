@@ -152,8 +152,8 @@ final class Gradebook {
         own.forEach((_, mark) -> {
             if (mark.result() == null) return;
             out.append("<section style='margin:0 0 28px'>");
-            if (mark.state().equals(Marks.UNREAD)) line(out, "This has no mark yet, because another of your files could not be read.");
-            else if (mark.late() > 0) line(out, late(mark) + " That leaves " + Marks.text(mark.points()) + " of the points below.");
+            if (mark.state().equals(Marks.UNREAD)) line(out, "No mark yet: something else that you handed in was not graded. See below.");
+            if (mark.late() > 0) line(out, late(mark) + " Your mark: " + mark.text() + ". The report below is before any penalty.");
             out.append(store.read(mark.graded().task()).page());
             for (String note : mark.result().notes()) line(out, "Note: " + note + ".");
             out.append("</section>");

@@ -106,15 +106,14 @@ final class HandIns {
      * By student, the exercises that such files are or may be for; points from another file count all the same.
      * A file that names no exercise may be for any that is due, and must not count as 0 in a total.
      *
-     * @param listed the tasks in the gradebook. Their exercises are due, and so are those that were asked for.
+     * @param listed the tasks in the gradebook, whose exercises are due
      */
     Map<String, Set<String>> missing(List<Task> listed) {
-        var due = new HashSet<>(asked);
-        for (Task task : listed) due.add(task.exercise().id());
+        Set<String> due = listed.stream().map(task -> task.exercise().id()).collect(Collectors.toSet());
         var all = new TreeMap<String, Set<String>>();
         missing.forEach((student, ids) -> all.put(student, new TreeSet<>(ids)));
         for (String student : unsure) all.get(student).addAll(due);
-        if (!asked.isEmpty()) all.values().forEach(ids -> ids.retainAll(due));
+        if (!asked.isEmpty()) all.values().forEach(ids -> ids.removeIf(id -> !due.contains(id) && !asked.contains(id)));
         return all;
     }
 
