@@ -53,6 +53,13 @@ class MarksTest {
         assertEquals("8 not graded ", one.of("ann").get(CLOCK).text() + " " + one.of("ann").get(LOCK).text() + " " + one.total("ann"));
     }
 
+    @Test @DisplayName("reach Canvas even if the only file for another exercise cannot be read")
+    void noResult() {
+        var marks = new Marks(List.of(graded("ann_11", CLOCK, 8, 0)), Map.of("bob_12", Set.of(LOCK)), List.of(), Deadlines.NONE);
+        assertEquals(List.of("Student,ID,Section," + CLOCK, "Points Possible,,,10", "ann,11,,8"),
+                new Platforms(marks, null).tables(Found.Sender.CANVAS).get("canvas.csv").lines().toList());
+    }
+
     @Test @DisplayName("illustrate the most frequent failure with the report that has the fewest others")
     void typicalReport(@TempDir Path out) throws Exception {
         var store = new Store(out.resolve("results"));

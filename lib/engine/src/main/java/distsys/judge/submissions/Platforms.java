@@ -144,16 +144,18 @@ final class Platforms {
      */
     private List<List<String>> canvasFromNames() {
         var titles = new ArrayList<>(List.of("Student", "ID", "Section"));
-        titles.addAll(marks.exercises());
+        // An exercise without any result would leave out everybody.
+        List<String> exercises = marks.exercises().stream().filter(id -> marks.outOf(id) > 0).toList();
+        titles.addAll(exercises);
         var possible = new ArrayList<>(List.of("Points Possible", "", ""));
-        for (String id : marks.exercises()) possible.add(Integer.toString(marks.outOf(id)));
+        for (String id : exercises) possible.add(Integer.toString(marks.outOf(id)));
         var table = new ArrayList<>(List.<List<String>>of(titles, possible));
         int left = 0;
         for (String student : marks.students()) {
             Matcher name = NUMBERED.matcher(student);
             if (!name.matches()) continue;
             var line = new ArrayList<>(List.of(text(name.group(1)), name.group(2), ""));
-            for (String id : marks.exercises()) {
+            for (String id : exercises) {
                 Mark mark = marks.of(student).get(id);
                 if (mark != null && mark.state().isEmpty()) line.add(mark.text());
             }
