@@ -1061,7 +1061,8 @@ grade("02-protocol", MySpeaker.class)
 //    time. What do you conclude about the program?
 // 5. Half of the requests are reads, and each value costs 24 messages. What is `msgs-per-op`? How could you halve it without touching the
 //    program, and why is that no improvement?
-// 6. In section 6 the process needed two more messages than the simulator. Which two, and why does the simulator need neither?
+// 6. In “One class, three ways to run it”, the process needed two more messages than the simulator.
+//    Which two, and why does the simulator need neither?
 // 7. Someone claims that a program built on `seq-kv` is correct because its test was valid in 100 runs. What has actually been shown?
 // 8. `echo` has one kind of request, and its coverage shows no reads at all. What kinds of server bug does this workload miss?
 //

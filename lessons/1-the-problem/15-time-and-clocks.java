@@ -603,7 +603,8 @@ ada
 // The second answer is the one to remember: n2 learnt about n1 before any message from n1 reached it.
 //
 // Now try a run with your own class: put your name between the quotes in the next cell, and your answers in the cell after it. Identify a
-// message by its number in the picture, or by its text and its sender.
+// message by the number that appears when you
+// step to it, or by its text and its sender.
 
 // %%
 questions("15-lamport-clock", LamportClock.class, "")
