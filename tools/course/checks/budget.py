@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 
 # On two cores these may add up to at most 5 and 35 minutes. Beyond that, take from one part what you give to another.
-QUICK = {"lint": 30, "library": 430, "tools": 100, "assignments": 15, "lessons": 25}
+QUICK = {"lint": 30, "library": 410, "tools": 120, "assignments": 15, "lessons": 25}
 CI = {"lint": 120, "library": 720, "tools": 440, "assignments": 40, "lessons": 1130, "grading": 480, "wild": 20, "browser": 890}
 
 
