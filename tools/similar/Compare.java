@@ -11,7 +11,10 @@ import de.jplag.exceptions.BasecodeException;
 import de.jplag.exceptions.ExitException;
 import de.jplag.java.JavaLanguage;
 import de.jplag.options.JPlagOptions;
+import de.jplag.util.FileUtils;
 import java.io.File;
+import java.io.IOException;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -33,7 +36,7 @@ import java.util.function.ToDoubleFunction;
  */
 final class Compare {
 
-    private static final JavaLanguage JAVA = new OnceReading();
+    private static final OnceReading JAVA = new OnceReading();
 
     private final double least;
     private final int most;
@@ -48,6 +51,7 @@ final class Compare {
     /** LIBRARY has a Java file for each public class; LEAST is the similarity from 0 to 1 from which on a pair is told, MOST how many of an exercise are. */
     public static void main(String[] args) throws Exception {
         var library = new File(args[0]);
+        JAVA.parseTogether(library.getCanonicalFile().listFiles());
         for (int i = 3; i < args.length; i++) {
             Map<?, ?> authors = new ObjectMapper().readValue(new File(args[i], "authors.json"), Map.class);
             var compare = new Compare(Double.parseDouble(args[1]), Integer.parseInt(args[2]), authors);
@@ -60,6 +64,18 @@ final class Compare {
     private static final class OnceReading extends JavaLanguage {
 
         private final Map<Set<File>, List<Token>> known = new HashMap<>();
+
+        /** JPlag sets up a compiler for each call (JavacAdapter.parseFiles), which takes far longer than parsing one file. */
+        void parseTogether(File[] files) throws IOException, ParsingException {
+            // It also guesses one encoding per call, and the many ASCII files would outvote those that need UTF-8.
+            var byEncoding = new HashMap<Charset, Set<File>>();
+            for (File file : files) byEncoding.computeIfAbsent(FileUtils.detectCharset(file), _ -> new HashSet<>()).add(file);
+            for (Set<File> batch : byEncoding.values()) {
+                for (Token token : super.parse(batch, false)) {
+                    known.computeIfAbsent(Set.of(token.getFile()), _ -> new ArrayList<>()).add(token);
+                }
+            }
+        }
 
         @Override public List<Token> parse(Set<File> files, boolean normalize) throws ParsingException {
             List<Token> tokens = known.get(files);
