@@ -195,6 +195,21 @@ class ClassOfPlatformsTest {
         assertFalse(Files.exists(outdated));
     }
 
+    @Test @DisplayName("keeps the column of an exercise whose files are all unreadable when another is graded again")
+    void unreadableColumnStays() throws Exception {
+        Path folder = Files.createDirectories(place.resolve("damaged")), table = place.resolve("damaged-graded/gradebook.csv");
+        handIn(folder, "nbgrader", CLASS.getFirst());
+        Files.writeString(Files.createDirectories(folder.resolve("ann/15-lock")).resolve("15-lock.ipynb"), "");
+        GradeFolder.grade(GradeOrder.of(folder.toString(), "--exercise", EXERCISE, "--exercise", "15-lock"));
+        String before = Files.readString(table);
+        assertTrue(before.endsWith("\nann,1,not graded,\n"), before);
+        for (byte[] saved : List.of(Files.readAllBytes(table), before.replace(',', ';').getBytes(StandardCharsets.UTF_16LE))) {
+            Files.write(table, saved);
+            GradeFolder.grade(GradeOrder.of(folder.toString(), "--exercise", EXERCISE));
+            assertEquals(before, Files.readString(table));
+        }
+    }
+
     @Test @DisplayName("gets no column for an exercise that is not due, even if a file cannot be read")
     void onlyWhatIsDue() throws Exception {
         Path folder = Files.createDirectories(place.resolve("due"));
@@ -207,7 +222,7 @@ class ClassOfPlatformsTest {
         String marks = Files.readString(place.resolve("due-graded/gradebook.csv"));
         assertTrue(marks.endsWith(EXERCISE + ",total\nann,1,1\nbob,not graded,\n"), marks);
 
-        // Ann's scan may hold the answer that scores 0 here. An exercise that nobody has handed in gets no column.
+        // Ann's scan may hold the answer that scores 0 here. An exercise that no one has handed in gets no column.
         GradeFolder.grade(GradeOrder.of(folder.toString(), "--exercise", "15-lamport-clock", "--exercise", "15-vector-clock"));
         marks = Files.readString(place.resolve("due-graded/gradebook.csv"));
         assertTrue(marks.contains(",15-lamport-clock,total\nann,1,not graded,\n"), marks);

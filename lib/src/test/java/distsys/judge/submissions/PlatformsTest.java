@@ -1,6 +1,7 @@
 package distsys.judge.submissions;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.judge.grade.Exercises;
@@ -106,6 +107,21 @@ class PlatformsTest {
         assertEquals("Student,ID,Section,15-lamport-clock (2)\nPoints Possible,,,100\nJane,11,Lab 1,100\n",
                 platforms.tables(Sender.CANVAS).get("canvas.csv"));
         assertTrue(platforms.notes().getFirst().startsWith("canvas.csv leaves out 44-vote"), platforms.notes()::toString);
+    }
+
+    @Test @DisplayName("an exercise for which no one has a mark is left out of every export, with a note")
+    void withoutMarks() {
+        unread = Map.of("roebob_12", Set.of(VOTE));
+        with("doejane_11", CLOCK, true);
+        String canvas = "Student,ID,Section\nJane,11,Lab 1\n";
+        String moodle = "Identifier,Full name,Grade,Last modified (grade)\nParticipant 11,Jane,,-\n";
+        for (String roster : List.of("", canvas, moodle)) {
+            Platforms platforms = platforms(roster);
+            var export = platforms.tables(Sender.CANVAS).entrySet().iterator().next();
+            assertFalse(export.getValue().contains(VOTE), export::getValue);
+            assertEquals(List.of(export.getKey() + " leaves out 44-vote, for which no one has a mark yet."),
+                    platforms.notes().stream().filter(note -> note.contains(VOTE)).toList());
+        }
     }
 
     @Test @DisplayName("Moodle: blanks and line endings in comments stay, too")

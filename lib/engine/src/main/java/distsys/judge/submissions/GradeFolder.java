@@ -43,6 +43,7 @@ public final class GradeFolder {
     private final GradeOrder order;
     private final Store store;
     private final HandIns handIns;
+    private final Set<String> earlierExercises;
     private final Deadlines deadlines;
     private final Found.Sender sender;
     /** Who is in the class and has handed in nothing, and who has and is not; both empty if nobody said who is in the class. */
@@ -61,6 +62,7 @@ public final class GradeFolder {
         store = new Store(order.out().resolve("results"));
         Inbox inbox = Inbox.read(order.folder(), order.layout());
         handIns = new HandIns(inbox, order.exercises());
+        earlierExercises = Gradebook.exercisesIn(order.out());
         sender = inbox.sender();
         Roster roster = order.roster();
         absent = roster == null ? List.of() : roster.absent(handIns.students());
@@ -223,7 +225,7 @@ public final class GradeFolder {
     }
 
     private Marks marks(List<Graded> all) {
-        return new Marks(all, handIns.missing(all.stream().map(Graded::task).toList()), absent, deadlines);
+        return new Marks(all, handIns.missing(all.stream().map(Graded::task).toList(), earlierExercises), absent, deadlines);
     }
 
     private Gradebook book(Marks marks) {

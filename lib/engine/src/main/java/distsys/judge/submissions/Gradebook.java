@@ -1,5 +1,6 @@
 package distsys.judge.submissions;
 
+import distsys.judge.grade.Exercises;
 import distsys.judge.grade.Verdict;
 import distsys.judge.submissions.Marks.Mark;
 import distsys.see.text.Markup;
@@ -38,6 +39,7 @@ final class Gradebook {
             <body><h1>%s</h1>""";
     /** While the run goes on the page follows it. */
     private static final String AGAIN = "<meta http-equiv='refresh' content='5'>";
+    private static final String TABLE = "gradebook.csv";
 
     private final Path out;
     private final Store store;
@@ -56,6 +58,16 @@ final class Gradebook {
         this.store = store;
         this.marks = marks;
         marks.students().forEach(this::file);
+    }
+
+    /** The exercises that have a column in the table that an earlier run wrote to this folder; none if there is no table. */
+    static Set<String> exercisesIn(Path out) throws IOException {
+        if (!Files.isRegularFile(out.resolve(TABLE))) return Set.of();
+        // A spreadsheet may have saved it with another separator or encoding. Ids are ASCII, to which UTF-16 only adds zero bytes.
+        String header = Files.readString(out.resolve(TABLE), StandardCharsets.ISO_8859_1).lines().findFirst().orElse("");
+        var ids = new HashSet<>(List.of(header.replace("\0", "").split("[^\\w-]+")));
+        ids.retainAll(Exercises.ids());
+        return ids;
     }
 
     private String file(String student) {
@@ -103,7 +115,7 @@ final class Gradebook {
 
     /** The table, and the page of the class, as far as they go. @param progress empty if that is all */
     void follow(String progress) throws IOException {
-        whole("gradebook.csv", Platforms.MARK + csv());
+        whole(TABLE, Platforms.MARK + csv());
         whole("class.html", classPage(progress));
     }
 
@@ -191,7 +203,7 @@ final class Gradebook {
         if (graded.isEmpty()) return;
         List<Result> marked = graded.stream().filter(m -> !m.state().equals(Marks.UNREAD)).map(Mark::result)
                 .filter(r -> r.verdict() != Verdict.FAULT).toList();
-        boolean isPenalized = graded.stream().anyMatch(m -> m.late() > 0 && m.points() < m.result().points());
+        boolean isPenalized = graded.stream().anyMatch(Mark::isPenalized);
         out.append("<div class='card'><h2>").append(Markup.xml(graded.getFirst().result().title())).append("</h2><div class='sub'>")
                 .append(Plural.of(graded.size(), "submission")).append(", ")
                 .append(marked.stream().filter(r -> r.verdict() == Verdict.PASS).count()).append(" with all points, mean ")
@@ -237,7 +249,7 @@ final class Gradebook {
         if (mark.late() > 0) all.add(late(mark));
         for (String note : mark.result().notes()) all.add(note + ".");
         if (mark.files() > 1) all.add("Found in " + mark.files() + " files; " + mark.graded().task().submission().place() + " counts.");
-        if (mark.late() > 0 && mark.points() != mark.result().points()) all.add(mark.result().points() + " points if it had been on time.");
+        if (mark.isPenalized()) all.add(mark.result().points() + " points if it had been on time.");
         return String.join(" ", all);
     }
 }

@@ -42,6 +42,11 @@ final class Marks {
         Result result() {
             return graded == null ? null : graded.result();
         }
+
+        /** Whether being late has cost points. */
+        boolean isPenalized() {
+            return late > 0 && points < result().points();
+        }
     }
 
     private final Deadlines deadlines;

@@ -29,6 +29,8 @@ final class Platforms {
     private static final String EXCUSED = "EX";
 
     private final Marks marks;
+    /** Only those with a result, because nothing else says how many points an exercise is worth. */
+    private final List<String> exercises;
     /** Null if nobody gave one. */
     private final Roster roster;
     private final Map<Row, String> students = new HashMap<>();
@@ -37,6 +39,7 @@ final class Platforms {
     Platforms(Marks marks, Roster roster) {
         this.marks = marks;
         this.roster = roster;
+        exercises = marks.exercises().stream().filter(id -> marks.outOf(id) > 0).toList();
         if (roster == null) return;
         var fitting = new LinkedHashMap<Row, List<String>>();
         for (String student : marks.students()) {
@@ -61,6 +64,16 @@ final class Platforms {
 
     /** The tables, by the names of their files. @param sender who has named the files that were handed in */
     Map<String, String> tables(Found.Sender sender) {
+        Map<String, String> tables = export(sender);
+        List<String> omitted = marks.exercises().stream().filter(id -> !exercises.contains(id)).toList();
+        if (omitted.isEmpty()) return tables;
+        for (String file : tables.keySet()) {
+            notes.add(file + " leaves out " + String.join(", ", omitted) + ", for which no one has a mark yet.");
+        }
+        return tables;
+    }
+
+    private Map<String, String> export(Found.Sender sender) {
         if (roster != null && roster.kind() == Roster.Kind.CANVAS) return Map.of("canvas.csv", csv(canvas()));
         if (roster != null && roster.kind() == Roster.Kind.MOODLE) return Map.of("moodle.csv", MARK + csv(moodle()));
         return switch (sender) {
@@ -112,7 +125,7 @@ final class Platforms {
     /** By exercise, its column in the export; -1 if there is none. One that several columns fit is left out rather than guessed. */
     private Map<String, Integer> columns(int first) {
         var columns = new LinkedHashMap<String, Integer>();
-        for (String id : marks.exercises()) {
+        for (String id : exercises) {
             List<Integer> fit = fitting(id, first);
             if (fit.isEmpty()) {
                 notes.add("canvas.csv: the export has no column for " + id + ", so Canvas will offer to create an assignment.");
@@ -144,8 +157,6 @@ final class Platforms {
      */
     private List<List<String>> canvasFromNames() {
         var titles = new ArrayList<>(List.of("Student", "ID", "Section"));
-        // An exercise without any result would leave out everybody.
-        List<String> exercises = marks.exercises().stream().filter(id -> marks.outOf(id) > 0).toList();
         titles.addAll(exercises);
         var possible = new ArrayList<>(List.of("Points Possible", "", ""));
         for (String id : exercises) possible.add(Integer.toString(marks.outOf(id)));
@@ -164,7 +175,7 @@ final class Platforms {
         if (left > 0) {
             notes.add("canvas.csv leaves out " + Plural.of(left, "student")
                     + " without a mark for each exercise, because an empty cell would delete "
-                    + "a grade in Canvas. With --students and Canvas's export, everybody is in it.");
+                    + "a grade in Canvas. With --students and Canvas's export, everyone is in it.");
         }
         return table;
     }
@@ -178,8 +189,8 @@ final class Platforms {
      */
     private List<List<String>> moodle() {
         int grade = roster.column("Grade"), most = roster.column("Maximum Grade");
-        int outOf = marks.exercises().stream().mapToInt(marks::outOf).sum();
-        notes.add("moodle.csv: full marks are " + Plural.of(outOf, "point") + " in " + String.join(", ", marks.exercises()) + ".");
+        int outOf = exercises.stream().mapToInt(marks::outOf).sum();
+        if (outOf > 0) notes.add("moodle.csv: full marks are " + Plural.of(outOf, "point") + " in " + String.join(", ", exercises) + ".");
         var table = new ArrayList<List<String>>(List.of(roster.titles()));
         for (Row row : roster.rows()) {
             var line = new ArrayList<>(row.cells());
