@@ -264,7 +264,7 @@ predict(birthday, "", "about 77 thousand", "about 65 million", "about 2 billion"
 // %% [markdown]
 // ### Measure it
 //
-// We draw ids until one repeats, and do that fifty times.
+// We draw ids until one repeats, and do that fifty times. With so few trials, the median can easily be off by 15%.
 //
 // <!-- reveal -->
 
@@ -403,6 +403,7 @@ class Saved extends Issuer {
 // %%
 var saved = oneTill(Saved::new).run(ms(100));
 saved.touch().title("Can a crash still make the node repeat an id?").hide("Now")
+        .label("Generate", "id?").label("GenerateOk", "{id}")
         .check("no id is repeated", run -> idsOf(run).duplicates() == 0)
         .measure("ids received", run -> received(run))
 

@@ -47,13 +47,13 @@ List<Integer> finalCounts(LoadResult result) {
 // %%
 var plain = workload("broadcast", SimpleFlood::new).nodes(5).rate(10)
         .nemesis(seconds(10), "partition").run();
-System.out.printf("Clients sent %.0f values. At the end, the nodes have %s.%n",
+System.out.printf("Clients sent %.0f values. Final counts, lowest first: %s.%n",
         plain.number("workload", "attempt-count"), finalCounts(plain));
 plain
 
 // %% [markdown]
-// The network has been perfect for ten seconds, yet *no* node has all 91 values. Four nodes lack the 9 that the fifth received during the
-// partition, and the fifth lacks their 32. Clients were told `BroadcastOk` for all 41. (The checker reports only 9 as lost. Like
+// The network has been perfect for ten seconds, yet *no* node has all 91 values. Four nodes lack the 9 that n3 received during the
+// partition, and n3 lacks their 32. Clients were told `BroadcastOk` for all 41. (The checker reports only 9 as lost. Like
 // Maelstrom's, it judges by the very last read, which goes to just one node.)
 //
 // Waiting longer will not help. Spare paths are no use when the partition cuts them all, and a flooding node sends a value to each
@@ -405,7 +405,7 @@ knob("cap (s)", 1, 16, cap -> backOff(ms(250), seconds(cap))).at(4)
 cluster(2, () -> AntiEntropy.alone(ms(500)))
         .with(1, () -> new Teller(Overlay.line(2), 0, 2, new Telling(ms(300), 0, 7), new Telling(ms(350), 1, 8)))
         .names("n0", "n1", "client").latency(constant(ms(50))).seed(3).run(ms(1_100))
-        .spaceTime().withArguments().between(ms(640), ms(970)).rows("n0", "n1").fields("seen")
+        .spaceTime().withArguments().between(ms(640), ms(970)).fields("seen")
         .title("Each node sends a digest of what it has, and gets back what it lacks")
 
 // %% [markdown]
@@ -783,8 +783,8 @@ grade("06-steadfast", Steadfast.class)
 // %% [markdown]
 // **Incident.** Someone recorded a run and sent you the trace. From 1 s to 3.4 s, a partition separates n0 and n1 from n2 and n3. (The
 // picture leaves out the quiet first second. Where events are crowded together, zoom in or step through them.) At the end, one value has
-// still not reached every node. Which value is it? *Which event* ends all attempts to send it? Give the event's number. And which of these
-// bugs does the program have?
+// still not reached every node. Which value is it? *Which event* ends all attempts to send it? Give the event's number, which appears when
+// you step to it. And which of these bugs does the program have?
 //
 // - `acknowledgement-lost`: an acknowledgement was lost in the partition and is never repeated
 // - `acknowledged-on-send`: a value counts as acknowledged as soon as it is sent
@@ -800,7 +800,8 @@ incident.withArguments().numbered().withFields().between(ms(950).toNanos(), ms(3
 
 // %% [markdown]
 // **Configurations.** The two tables below compare six configurations of the same 25 nodes, on a healthy day and on a day with a ten-second
-// partition (a *cut*). The last column of the second table is the time to heal. Which configuration suits each of these two applications?
+// partition (a *cut*). The last column of the second table is the time to heal. A and B retry with one timer per neighbour, not one
+// per value, so A's time differs from that of `Resender`. Which configuration suits each of these two applications?
 //
 // - `chat`: on a healthy day, *even the slowest* value must reach every node within 1 s; after a partition, the time to heal must be at
 //   most 2 s. Among the configurations that achieve this, choose the one with the fewest messages.
@@ -1003,7 +1004,7 @@ distsys.see.Showpiece withResults(distsys.see.Showpiece page, Supplier<? extends
                     In virtual time, seed 1. 3c: 5 nodes, 10 requests a second for 20 s, with a partition from 10 s to 20 s. 3d and 3e: \
                     25 nodes, 100 ms per hop, 100 requests a second, half of them reads. The last target adds a partition to that run.""")
             .chart(healing(node, seconds(10)))
-            .run(story.spaceTime().withArguments().withFields().between(ms(250), seconds(6)).subtitle("seed 4")
+            .run(story.spaceTime().withArguments().withFields().between(ms(250), seconds(6)).byStep().subtitle("seed 4")
                     .title("A partition from 1 s to 3 s: by 6 s, " + (3 - missing) + " of 3 values have reached every node"));
 }
 

@@ -222,6 +222,7 @@ cluster(3, Chatter::new).names("A", "B", "C").latency(uniform(ms(5), ms(15))).se
 //
 // Ann's and Bob's watches violated C2, and the stopwatch violated C1. But neither condition mentions seconds, so let each process simply
 // count its events. The library's interface `LogicalClock` has two methods, which both return the new event's stamp.
+// (The list of events under a picture also includes the simulator's own steps, such as setting a timer. We don't count those.)
 
 // %% jupyter={"source_hidden": true}
 // Helpers: the same eight events, stamped by any clock, and their picture
@@ -590,7 +591,7 @@ chart("How often a smaller stamp really means “happened before”")
 // What did your clock do? Three processes work at different speeds and send each other `Hello` messages. Each message's stamp is shown in
 // brackets. The field `clock` shows the stamp that the clock class returned most recently. The seed is derived from a name, so every
 // learner gets a different run, with different answers. Here is the run for a learner called Ada, with the class `Lamport`. Step
-// through it and answer the three questions before you read the answers below.
+// through it and answer the three questions before you read the answers below. If a label is missing or has no stamp, zoom in with **+**.
 
 // %%
 questions("15-lamport-clock", Lamport.class, "Ada")
@@ -603,8 +604,7 @@ ada
 // The second answer is the one to remember: n2 learnt about n1 before any message from n1 reached it.
 //
 // Now try a run with your own class: put your name between the quotes in the next cell, and your answers in the cell after it. Identify a
-// message by the number that appears when you
-// step to it, or by its text and its sender.
+// message by the number that appears when you step to it in the picture, or by its text and its sender.
 
 // %%
 questions("15-lamport-clock", LamportClock.class, "")

@@ -1242,8 +1242,8 @@ real.kill("n2").run(seconds(16))
 // %% [markdown]
 // **A disk that lies.** First we restart n2. Then we change a single byte of a chunk on n3's disk, behind the server's back. A client reads
 // the file twenty times and verifies the checksums. (In GFS, it is the chunkserver that verifies checksums; see section 5.2 of the paper.)
-// The client notices the corrupt replica, reads a different one, and tells the namenode. Look for *added as corrupt*, and for the copy that
-// is made afterwards.
+// The client notices the corrupt replica, reads a different one, and tells the namenode. The output is the whole log so far, so its title
+// and first rows are still about n2. In the last rows, look for *added as corrupt*, and for the copy that is made afterwards.
 
 // %% tags=["live"] sample="20-corruption"
 real.restart("n2").run(seconds(6));
@@ -1332,7 +1332,8 @@ real.stop();
 //
 // - Let `MiniClient` forget its cached locations after 30 seconds. What does Bob read in "Three failures"? Does that rule out stale
 //   reads?
-// - Run the appendix with `MyPrimary` as the chunkserver: `with(16, MyPrimary::new)` in `throughput`. Are appends as fast as before?
+// - Run the appendix with `MyPrimary` as the chunkserver: expand the collapsed cell "Helpers: the paper's test cluster", and write
+//   `with(16, MyPrimary::new)` in `throughput`. Are appends as fast as before?
 // - Let a chunkserver pass on every packet immediately: `super(1)` in `Tester`. What is the throughput with one writer, and with sixteen?
 // - According to the paper, Google's applications append to many files at the same time. In `Appending`, name the file
 //   `"file " + id().index() % 4`, so that four clients share each file. What throughput do sixteen clients get? What if each client uses
@@ -1342,7 +1343,8 @@ real.stop();
 //
 // With perfect pipelining, one writer would get about 11 MB/s in our simulation. The paper reports 6.3 MB/s, and blames its network
 // software for delaying data along the chain. We do not know that delay, so we **fitted** it: our chunkservers collect eight packets, half
-// a megabyte, before they pass them on. The results for a single writer and appender are therefore no independent check.
+// a megabyte, before they pass them on. The results for a single writer and appender are therefore not an independent check.
+// The delay also makes sixteen appenders slightly slower than in our earlier measurement.
 
 // %%
 abstract class Tester extends FileClient {

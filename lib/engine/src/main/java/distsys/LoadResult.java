@@ -218,8 +218,10 @@ public final class LoadResult implements Shown {
         list = list.check("messages", true,
                 String.format(Locale.ROOT, "%.2f a request between nodes and services", messagesPerRequest()));
         if (Double.isNaN(medianLatency())) return list;
-        return list.check("latency", true, String.format(Locale.ROOT, "a value %s everywhere after %.0f ms (median), %.0f ms (slowest)",
-                isValid() ? "is" : "that is not lost is", medianLatency(), slowestLatency()));
+        // Only the very last read decides what is lost, so in a failed run some nodes may never get the other values either.
+        return list.check("latency", true, String.format(Locale.ROOT, "%s after %.0f ms (median), %.0f ms (slowest)",
+                isValid() ? "a value is everywhere" : "lost values aside, the last read to miss a value comes",
+                medianLatency(), slowestLatency()));
     }
 
     @Override public String text() {

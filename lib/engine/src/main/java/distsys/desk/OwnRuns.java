@@ -33,6 +33,7 @@ public final class OwnRuns {
         if (Drafts.changes(asked.answer) > asked.changes) {
             return new Sentence("The questions are about an earlier version of " + asked.answer.getSimpleName() + ": " + again + " again.");
         }
+        if (OwnRun.plain(asked.own.name()).isEmpty()) return new Sentence("Nothing was asked yet: " + again + " with your name first.");
         return QuestionSheet.marked(asked.own, answers);
     }
 }

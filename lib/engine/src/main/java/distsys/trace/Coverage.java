@@ -77,7 +77,8 @@ public record Coverage(Map<String, Ends> functions, Map<String, Integer> process
             for (Touch t : touches(o, keyed)) {
                 if (t.key != null) keys.add(t.key);
                 if (!t.writes) continue;
-                if (t.value != null) written.add(java.util.Arrays.asList(t.key, t.value));
+                Object value = o.f().equals("cas") && t.value instanceof List<?> fromTo && fromTo.size() == 2 ? fromTo.getLast() : t.value;
+                if (value != null) written.add(java.util.Arrays.asList(t.key, value));
                 if (o.isFailed()) continue;
                 Writes ofKey = writes.computeIfAbsent(t.key, _ -> new Writes());
                 if (ofKey.called.isEmpty() || ofKey.called.getLast() != o.called()) ofKey.add(o);       // a transaction may write a key twice

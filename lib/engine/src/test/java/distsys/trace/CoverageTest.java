@@ -35,6 +35,13 @@ class CoverageTest {
                 """, c.text());
     }
 
+    @Test @DisplayName("counts the value that a cas writes, whichever it expects")
+    void cas() {
+        History h = History.recorder().invoke("a", "write", 1L).ok("a", null).invoke("a", "cas", List.of(1L, 2L)).ok("a", null)
+                .invoke("a", "cas", List.of(2L, 1L)).ok("a", null).history();
+        assertEquals(2, h.coverage().written());
+    }
+
     @Test @DisplayName("says when nothing was contended, and when there is nothing")
     void uncontended() {
         assertTrue(History.recorder().invoke("a", "write", 1L).ok("a", null).invoke("b", "read", null).ok("b", 1L).history().coverage().text()

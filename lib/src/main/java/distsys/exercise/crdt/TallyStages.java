@@ -18,12 +18,13 @@ final class TallyStages {
 
     /** The replica of n1, and a table of what it has shown. */
     private static final class Replica {
+        private final Trial<Tally> trial;
         private final Tally tally;
         private final Matrix table = Matrix.of("Your replica at n1", "after it has");
 
         Replica(Trial<Tally> trial) {
+            this.trial = trial;
             tally = trial.make(N1);
-            trial.illustrate(() -> table);
             shows("started", 0);
         }
 
@@ -40,6 +41,7 @@ final class TallyStages {
         private Replica shows(String step, int right) {
             int value = tally.value();
             table.cell(step, "value()", value == right, String.valueOf(value));
+            trial.illustrate(() -> table);                          // no earlier, or a value() that throws would leave an empty table
             if (value != right) throw Telling.wrong(N1, "It has just " + step + ".", value, right);
             return this;
         }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.algo.clock.LamportClock;
 import distsys.algo.clock.LogicalClock;
+import distsys.desk.OwnRuns;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Exercises;
 import distsys.judge.grade.LocalSubject;
@@ -102,6 +103,13 @@ class OwnRunTest {
         assertTrue(problem(CLOCK.id(), LamportClock.class, "Jane").contains("is the library's class, not yours"));
         assertEquals("There is no exercise \"15-clock\"; did you mean \"15-lock\"?", problem("15-clock", Mine.class, "Jane"));
         assertEquals("There is no run of your class yet. There is no class to grade: null was given.", problem(CLOCK.id(), null, "Jane"));
+    }
+
+    @Test @DisplayName("without a name sends the cell with the answers back to the one with the questions")
+    void nameless() {
+        OwnRuns.ask(CLOCK.id(), Mine.class, "");
+        assertEquals("Nothing was asked yet: run the cell questions(\"15-lamport-clock\", …) with your name first.",
+                OwnRuns.mark(CLOCK.id(), List.of("")).text());
     }
 
     private static String problem(String exercise, Class<?> answer, String name) {

@@ -42,8 +42,7 @@ public final class QuestionSheet implements Shown {
 
     private SpaceTime picture() {
         SpaceTime whole = SpaceTime.of(own.run()).numbered().withArguments().withFields();      // the questions ask about all three
-        return whole.title(own.exercise().isEmpty() ? "The run behind these questions"
-                : "The run of your class that only " + own.name().strip() + " has");
+        return whole.title(own.exercise().isEmpty() ? "The run behind these questions" : "The run for " + own.name().strip());
     }
 
     private String title() {
