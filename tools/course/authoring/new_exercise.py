@@ -47,12 +47,12 @@ def topic_of(lesson: Path) -> str:
 def main(arguments: list[str]) -> int:
     options = parser().parse_args(arguments)
     if not lessons.NAME.fullmatch(options.name):
-        raise Failure(f"{options.name!r} is no exercise's name; two digits and words in small letters, like 16b-greeting.", WRONG_USE)
+        raise Failure(f"{options.name!r} is not an exercise name; use two digits and lowercase words, like 16b-greeting.", WRONG_USE)
     number, _, name = options.name.partition("-")
     lesson = lessons.find(number)
     topic = options.topic or topic_of(lesson)
     if not re.fullmatch(r"[a-z][a-z0-9]*", topic):
-        raise Failure(f"{topic!r} is no topic; a word in small letters, like clock.", WRONG_USE)
+        raise Failure(f"{topic!r} is not a topic; use one lowercase word, like clock.", WRONG_USE)
     marks = {"@ID@": options.name, "@NUMBER@": number, "@TITLE@": name.replace("-", " "), "@CLASS@": camel(name),
              "@TOPIC@": topic, "@TOPICCLASS@": camel(topic), "@RULES@": RULES if OURS else ""}
     files = {CHECKS / topic / f"{camel(name)}Exercise.java": "exercise.java", TESTS / topic / f"{camel(name)}Mutants.java": "mutants.java",

@@ -28,7 +28,7 @@ def main(arguments: list[str]) -> int:
     name = parser().parse_args(arguments).name
     if not lessons.NAME.fullmatch(name) or OURS and name[0] == "9":
         numbers = "00 to 89" if OURS else "00 to 99"
-        raise Failure(f"{name!r} is no lesson name; two digits ({numbers}) and a topic in small letters, like 16b-mine.", WRONG_USE)
+        raise Failure(f"{name!r} is not a lesson name; use two digits ({numbers}) and a lowercase topic, like 16b-mine.", WRONG_USE)
     lesson = LESSONS / lessons.part_of(name) / f"{name}.java"
     if lesson.exists():
         raise Failure(f"{shown(lesson)} exists already; choose another name.")

@@ -217,7 +217,7 @@ def follow_names(lessons: dict[Path, Path], news: News) -> None:
         if base and mine and same_work(mine["cells"], base["cells"]):
             copy.unlink()
         elif mine:
-            news.merged.append(f"{copy.stem} is no lesson any more; your copy stays")
+            news.merged.append(f"{copy.stem} is no longer a lesson; your copy stays")
         (GIVEN / old).unlink()
 
 

@@ -72,7 +72,7 @@ def main(arguments: list[str]) -> int:
 def grade(options: argparse.Namespace) -> int:
     place = Path(options.place)
     if place.is_file() and place.suffix.lower() not in CHECKED:
-        raise Failure(f"grade: {place} is no answer; name a .java file, a notebook, a .zip or a folder of submissions.", WRONG_USE)
+        raise Failure(f"grade: {place} is not an answer; name a .java file, a notebook, a .zip or a folder of submissions.", WRONG_USE)
     single = place.is_file() if options.layout == "single" else is_answer(place)
     if single and (named := next((name for name in FOLDER_ONLY if getattr(options, name) is not None), None)):
         raise Failure(f"grade: --{named.replace('_', '-')} is for a folder of submissions, and {place} is one answer.", WRONG_USE)

@@ -142,7 +142,7 @@ def compare(folder: Path, options: Sequence[str], work: Path) -> tuple[list[Exer
         java("JPlag could not compare the answers", "-cp", JARS / "*", HERE / "Compare.java", work / "library", str(LEAST), str(MOST),
              *(work / identity for identity in known))
     exercises = [read(work, identity, texts) for identity, texts in known.items()]
-    unparsed = {place: "it is no Java that can be parsed" for exercise in exercises for place in exercise.unparsed}
+    unparsed = {place: "it cannot be parsed as Java" for exercise in exercises for place in exercise.unparsed}
     return exercises, index["unread"] | unparsed, bool(unparsed) or index["incomplete"]
 
 
@@ -150,7 +150,7 @@ def main(arguments: list[str]) -> int:
     options = parser().parse_args(arguments)
     folder = Path(options.folder)
     if not folder.is_dir():
-        raise Failure(f"similar: {folder} is no folder of submissions.", WRONG_USE)
+        raise Failure(f"similar: {folder} is not a folder of submissions.", WRONG_USE)
     out = Path(options.out) if options.out else folder.absolute().with_name(f"{folder.absolute().name}-similar")
     if out.exists() and not out.is_dir():
         raise Failure(f"similar: {out} is a file; name a folder for the pages with --out.", WRONG_USE)

@@ -10,7 +10,7 @@ from ..install import jdk, library, setup
 
 def parser() -> argparse.ArgumentParser:
     parser = Parser("check", "say of recorded histories whether a consistency model allows them: one JSON line a file on stdout, "
-                             "{file, verdict, anomalies, why}; exit code 0 all pass, 1 one fails, 2 not known, 64 a file is no history")
+                             "{file, verdict, anomalies, why}; exit code 0 all pass, 1 one fails, 2 not known, 64 a file is not a history")
     parser.add_argument("files", nargs="+", metavar="FILE",
             help="a history: EDN (Jepsen, Elle), JSON, Jepsen's history.txt or log, key-value log")
     parser.add_argument("--model", required=True,

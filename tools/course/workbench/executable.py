@@ -19,7 +19,7 @@ def why_not(file: Path) -> str:
         found = shutil.which(file.name) if file.name == str(file) else None
         return f"there is no program {file}" + (f" in this folder; the one on your PATH is {found}" if found else "")
     if file.suffix in (".java", ".ipynb"):
-        return f"{file} is no program; with --node instead of --bin its node is compiled first"
+        return f"{file} is not a program; with --node instead of --bin its node is compiled first"
     if file.suffix in COMPILERS:
         return f"{file} is source text; compile it ({COMPILERS[file.suffix]} {file}) and name the program"
     if not os.access(file, os.X_OK):

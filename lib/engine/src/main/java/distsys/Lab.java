@@ -329,7 +329,7 @@ public final class Lab {
         Report report = Grader.isReference(answer) ? Grader.refused(exercise, answer) : Grader.submission(exercise, answer);
         String judged = Grader.judged(answer);
         System.out.println((judged.isEmpty() ? "" : judged + "\n\n") + report.text());
-        if (report.verdict() == Verdict.FAULT) throw new IllegalStateException("the grader failed, which is no mark: tell your instructor");
+        if (report.verdict() == Verdict.FAULT) throw new IllegalStateException("the grader failed, so there is no mark: tell your instructor");
         return report.points();
     }
 

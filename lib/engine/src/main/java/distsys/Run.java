@@ -282,7 +282,7 @@ public final class Run<N extends Node<?>> implements Shown {
     private Event send(long number) {
         Event e = trace().event(number);
         if (e.kind() != Kind.SEND && e.kind() != Kind.DELIVER && e.kind() != Kind.DROP) {
-            throw new IllegalArgumentException("#" + number + " is no message: " + e.kind().name().toLowerCase(Locale.ROOT));
+            throw new IllegalArgumentException("#" + number + " is not a message: " + e.kind().name().toLowerCase(Locale.ROOT));
         }
         return e.kind() == Kind.SEND ? e : trace().event(e.cause());
     }

@@ -110,11 +110,11 @@ final class TraceFile {
     private static UncheckedIOException cannot(String what, String name, Exception e) {
         Path folder = e instanceof InvalidPathException ? null : Path.of(name).toAbsolutePath().getParent();
         String why = switch (e) {
-            case InvalidPathException bad -> "this is no file name here: " + bad.getReason();
+            case InvalidPathException bad -> "this is not a valid file name: " + bad.getReason();
             case NoSuchFileException none when what.equals("read") -> "there is no such file in " + folder;
             case NoSuchFileException none -> "there is no folder " + folder + "; make it first";
             case AccessDeniedException denied -> (what.equals("read") ? "it may not be read" : "the folder " + folder + " may not be written to; choose another");
-            case MalformedInputException binary -> "it is no text in UTF-8";
+            case MalformedInputException binary -> "it is not UTF-8 text";
             default -> full(e) ? "the disk is full; make room and save again" : e.getMessage();
         };
         return new UncheckedIOException("cannot " + what + " \"" + name + "\": " + why, e instanceof IOException io ? io : new IOException(e));

@@ -94,7 +94,7 @@ class SharingTest {
                 assertThrows(UncheckedIOException.class, () -> run.save(folder.toString())).getMessage());
         Path other = folder.resolve("photo.txt");
         Files.write(other, new byte[] {(byte) 0xFF, 0, 1});
-        assertEquals("cannot read \"" + other + "\": it is no text in UTF-8",
+        assertEquals("cannot read \"" + other + "\": it is not UTF-8 text",
                 assertThrows(UncheckedIOException.class, () -> load(other.toString())).getMessage());
         Files.writeString(other, "hello");
         assertEquals("\"" + other + "\": this is not a trace: its first line is not \"# distsys trace 1\"",

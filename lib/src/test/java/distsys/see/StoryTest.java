@@ -196,7 +196,7 @@ class StoryTest {
         String absent = assertThrows(IllegalArgumentException.class, () -> run.logs("entries")).getMessage();
         assertTrue(absent.startsWith("no node has a field \"entries\"; its nodes have term, votedFor, log, role"), absent);
         String number = assertThrows(IllegalArgumentException.class, () -> run.logs("term")).getMessage();
-        assertTrue(number.startsWith("\"term\" is no list"), number);
+        assertTrue(number.startsWith("\"term\" is not a list"), number);
         String type = assertThrows(IllegalArgumentException.class, () -> run.story().hide("Apend")).getMessage();
         assertTrue(type.contains("there is Append, Appended"), type);
     }

@@ -23,7 +23,7 @@ public record Machine(int cores, double speed, int disks, Duration seek, double 
             throw new IllegalArgumentException("a machine has at least one core and one disk, not " + cores + " and " + disks);
         }
         if (!(speed > 0) || !(diskRate > 0) || !(card >= 0) || seek.isNegative()) {
-            throw new IllegalArgumentException("speeds and rates are more than 0, and a card's rate 0 is no limit; not " + speed + ", "
+            throw new IllegalArgumentException("speeds and rates are more than 0, and a card's rate of 0 means no limit; not " + speed + ", "
                     + diskRate + ", " + card);
         }
     }

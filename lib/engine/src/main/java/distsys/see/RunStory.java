@@ -175,7 +175,7 @@ public final class RunStory extends Copyable<RunStory> implements Shown {
         }
         known(field);
         if (fields.values(field).stream().noneMatch(v -> Log.of(v) != null)) {
-            throw new IllegalArgumentException("\"" + field + "\" is no list, so it cannot be drawn as a log; " + fields.list());
+            throw new IllegalArgumentException("\"" + field + "\" is not a list, so it cannot be drawn as a log; " + fields.list());
         }
         return with(s -> s.log = field);
     }

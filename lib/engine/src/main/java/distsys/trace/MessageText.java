@@ -60,7 +60,7 @@ public final class MessageText {
         try {
             return Long.parseLong(written(field));
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException(field + "=" + written(field) + " is no whole number", e);
+            throw new IllegalArgumentException(field + "=" + written(field) + " is not a whole number", e);
         }
     }
 
@@ -71,7 +71,7 @@ public final class MessageText {
      */
     public List<String> list(String field) {
         String value = written(field);
-        if (!value.startsWith("[") && !value.startsWith("{")) throw new IllegalArgumentException(field + "=" + value + " is no list");
+        if (!value.startsWith("[") && !value.startsWith("{")) throw new IllegalArgumentException(field + "=" + value + " is not a list");
         return split(value, 1, value.length() - 1).stream().map(MessageText::plain).toList();
     }
 

@@ -48,7 +48,7 @@ public final class Times {
             case "ms" -> 6;
             case "µs" -> 3;
             case "ns" -> 0;
-            default -> throw new IllegalArgumentException("\"" + text + "\" is no time; write it like 12.5 ms");
+            default -> throw new IllegalArgumentException("\"" + text + "\" is not a time; write it like 12.5 ms");
         };
         return new BigDecimal(parts[0]).movePointRight(point).longValueExact();
     }

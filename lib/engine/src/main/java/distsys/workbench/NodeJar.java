@@ -201,7 +201,7 @@ public final class NodeJar {
 
     /** What a process needs of a node is told now, not when the first message comes. */
     private static void check(Class<?> type) {
-        if (!Node.class.isAssignableFrom(type)) throw new IllegalArgumentException(type.getSimpleName() + " is no node; write class " + type.getSimpleName() + " extends Node<…>");
+        if (!Node.class.isAssignableFrom(type)) throw new IllegalArgumentException(type.getSimpleName() + " is not a node; write class " + type.getSimpleName() + " extends Node<…>");
         for (Class<?> above = type; above != Node.class; above = above.getSuperclass()) {
             if (above.getName().equals("distsys.algo.replica.Replica")) {
                 throw new IllegalArgumentException(type.getSimpleName() + " is a Replica, whose clients do not speak Maelstrom's protocol; "

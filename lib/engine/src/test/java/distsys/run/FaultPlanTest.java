@@ -42,7 +42,7 @@ class FaultPlanTest {
         assertTrue(message("[{\"fault\": \"crush\"}]").startsWith("fault 1 of the plan: there is no kind \"crush\"; there are [bit-rot, byzantine, clock-drift"));
         assertEquals("fault 2 of the plan (crash): a fault ends after it begins, not at 1 ms when it begins at 2 ms",
                 message("[{\"fault\": \"crash\", \"at\": \"1 s\", \"node\": 0}, {\"fault\": \"crash\", \"at\": \"2 ms\", \"until\": \"1 ms\", \"node\": 0}]"));
-        assertTrue(message("[{\"fault\": \"crash\", \"at\": \"soon\", \"node\": 0}]").contains("\"soon\" is no time; write it like 12.5 ms"));
+        assertTrue(message("[{\"fault\": \"crash\", \"at\": \"soon\", \"node\": 0}]").contains("\"soon\" is not a time; write it like 12.5 ms"));
         assertTrue(message("[{\"fault\": \"crash\", \"at\": \"1 s\"}]").contains("it lacks \"node\""));
         assertTrue(message("[{\"fault\": \"crash\", \"at\": \"1 s\", \"node\": 0, \"colour\": 1}]")
                 .endsWith("it has no field \"colour\"; its fields are at, until, node"));

@@ -131,6 +131,6 @@ class MarksTest {
     void noText(@TempDir Path place) throws Exception {
         Path file = Files.write(place.resolve("class.xlsx"), new byte[] {'P', 'K', 3, 4, 20, 0, 6, 0, 8, 0});
         var refused = assertThrows(IllegalArgumentException.class, () -> Roster.read(file));
-        assertTrue(refused.getMessage().endsWith("is no text. If it is a spreadsheet, save it as CSV."), refused.getMessage());
+        assertTrue(refused.getMessage().endsWith("is not a text file. If it is a spreadsheet, save it as CSV."), refused.getMessage());
     }
 }

@@ -95,7 +95,7 @@ record Reading(Event message, String why) {
         Event e = run.event(number);
         Event message = e.kind() == Kind.SEND ? e : e.isMessage() && run.has(e.cause()) ? run.event(e.cause()) : atPoint(run, question, e);
         return message != null ? of(asked(question, message)) : unclear("#" + number
-                + " is no message. Each message has two numbers, those of its sending and of its arrival; both are right.");
+                + " is not a message. Each message has two numbers, one for its sending and one for its arrival; either will do.");
     }
 
     /** Of a broadcast the one that comes into question: in the picture all of it leaves at one point. */

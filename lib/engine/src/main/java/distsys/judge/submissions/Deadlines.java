@@ -48,7 +48,7 @@ record Deadlines(Map<String, Instant> single, Instant common, int free, int perc
             return parts.group(2) == null ? day.plusDays(1).atStartOfDay(zone).toInstant()
                     : day.atTime(LocalTime.parse(parts.group(2))).atZone(zone).toInstant();
         } catch (DateTimeException unreadable) {
-            throw new IllegalArgumentException(text.strip() + " is no time; write it like 2026-12-01T18:00 or 2026-12-01T18:00+01:00");
+            throw new IllegalArgumentException(text.strip() + " is not a time; write it like 2026-12-01T18:00 or 2026-12-01T18:00+01:00");
         }
     }
 

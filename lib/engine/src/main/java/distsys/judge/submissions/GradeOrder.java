@@ -105,7 +105,7 @@ record GradeOrder(Path folder, Path out, long cohort, boolean perStudent, int pa
             }
         }
         if (folder == null || !Files.isDirectory(folder)) {
-            String what = folder == null ? "name the folder of submissions" : folder + " is no folder";
+            String what = folder == null ? "name the folder of submissions" : folder + " is not a folder";
             throw new IllegalArgumentException("grade: " + what + ".");
         }
         if (out == null) out = folder.toAbsolutePath().resolveSibling(folder.toAbsolutePath().getFileName() + "-graded");

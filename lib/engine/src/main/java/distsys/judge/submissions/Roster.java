@@ -117,7 +117,7 @@ final class Roster {
             }
             String text = JavaFiles.verbatim(Files.readAllBytes(file));
             if (text.chars().anyMatch(c -> Character.isISOControl(c) && !Character.isWhitespace(c))) {
-                throw new IllegalArgumentException("grade: " + file + " is no text. If it is a spreadsheet, save it as CSV.");
+                throw new IllegalArgumentException("grade: " + file + " is not a text file. If it is a spreadsheet, save it as CSV.");
             }
             return of(text);
         } catch (IOException | TextParsingException unreadable) {

@@ -44,7 +44,7 @@ public final class SavedRuns implements ModelFamily {
                 findings(history);
                 return "";
             } catch (ClassCastException | NullPointerException | IllegalArgumentException | IndexOutOfBoundsException other) {
-                return "this is no history that the workload " + model + " saves; name another model";
+                return "this is not a history that the workload " + model + " saves; name another model";
             }
         }
 

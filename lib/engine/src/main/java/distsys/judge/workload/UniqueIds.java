@@ -30,7 +30,7 @@ final class UniqueIds extends Workload {
 
     @Override Object output(Ask ask, JsonNode reply) {
         JsonNode id = expect(reply, "generate_ok", "id", ANY).path("id");
-        if (id.isNull()) throw new BadReply("generate_ok.id is null, which is no id");
+        if (id.isNull()) throw new BadReply("generate_ok.id is null, which is not an id");
         return Plain.of(id);
     }
 

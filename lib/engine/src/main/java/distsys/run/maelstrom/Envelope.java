@@ -20,7 +20,7 @@ final class Envelope {
      * @param services whether this is a service: it may stand as dest
      */
     static String wrong(JsonNode envelope, String own, Predicate<String> members, Predicate<String> services) {
-        if (!envelope.isObject()) return "wrote a message that is no object";
+        if (!envelope.isObject()) return "wrote a message that is not an object";
         for (var p : envelope.properties()) {
             if (!KEYS.contains(p.getKey())) {
                 return "wrote a message with the unknown key \"" + Spoken.shown(p.getKey())
@@ -33,7 +33,7 @@ final class Envelope {
             return "wrote a message whose src is " + Spoken.shown(src.toString()) + ", not its own name nor that of any node or client";
         }
         if (!dest.isTextual()) return "wrote a message without dest, the name of who is to get it";
-        if (!body.isObject()) return body.isMissingNode() ? "wrote a message without body" : "wrote a message whose body is no object";
+        if (!body.isObject()) return body.isMissingNode() ? "wrote a message without body" : "wrote a message whose body is not an object";
         String to = dest.textValue();
         return members.test(to) || services.test(to) ? "" : "wrote a message to " + Spoken.shown(to) + ", which does not exist";
     }

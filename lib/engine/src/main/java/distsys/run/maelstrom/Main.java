@@ -38,7 +38,7 @@ public final class Main {
     private static Class<? extends Node<?>> type(String name) {
         try {
             Class<?> type = Class.forName(name);
-            if (!Node.class.isAssignableFrom(type)) throw new IllegalArgumentException(type.getSimpleName() + " is no node; write class " + type.getSimpleName() + " extends Node<…>");
+            if (!Node.class.isAssignableFrom(type)) throw new IllegalArgumentException(type.getSimpleName() + " is not a node; write class " + type.getSimpleName() + " extends Node<…>");
             return (Class<? extends Node<?>>) type;
         } catch (ClassNotFoundException | NoClassDefFoundError e) {
             throw new IllegalArgumentException("there is no class " + name);

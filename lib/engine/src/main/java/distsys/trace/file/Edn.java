@@ -198,7 +198,7 @@ final class Edn {
         try {
             return Numbers.parse(word.endsWith("N") || word.endsWith("M") ? word.substring(0, word.length() - 1) : word);
         } catch (NumberFormatException | ArithmeticException none) {
-            throw in.fault("\"" + word + "\" is no number");
+            throw in.fault("\"" + word + "\" is not a number");
         }
     }
 

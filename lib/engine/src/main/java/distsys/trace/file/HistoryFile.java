@@ -96,7 +96,7 @@ public final class HistoryFile {
             Object event = edn.next();
             if (event == Edn.NONE) return;
             if (!(event instanceof Map<?, ?> map)) throw new HistoryFault(in.name, line,
-                    "this is no event; an event is a map: {:type :invoke, :process 0, :f :read, :value nil}");
+                    "this is not an event; an event is a map: {:type :invoke, :process 0, :f :read, :value nil}");
             if (format == HistoryFormat.KV && !map.containsKey("key")) throw new HistoryFault(in.name, line, "the event has no :key; every event of a key-value log has one, or else the format is edn");
             events.take(line, map);
         }

@@ -39,7 +39,7 @@ final class Json {
             if (c == '[' && opened == 0) opened = in.line();
             else if (c == ']' && opened > 0) opened = -1;
             else if (c > ' ' && c != ',') {
-                throw in.fault("this is no event; an event is an object: "
+                throw in.fault("this is not an event; an event is an object: "
                         + "{\"type\":\"invoke\",\"process\":0,\"f\":\"read\",\"value\":null}");
             }
             in.next();

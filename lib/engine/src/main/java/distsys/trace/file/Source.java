@@ -38,7 +38,7 @@ final class Source {
     /** The next character, which stays; {@link #END} after the last. */
     int peek() {
         if (at == filled && !fill()) return END;
-        if (buffer[at] == BROKEN) throw fault("something here is no UTF-8 text; save the file as UTF-8, or name the right file if it is "
+        if (buffer[at] == BROKEN) throw fault("something here is not UTF-8 text; save the file as UTF-8, or name the right file if it is "
                 + "none of text");
         return buffer[at];
     }

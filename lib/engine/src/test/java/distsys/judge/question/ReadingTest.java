@@ -71,7 +71,7 @@ class ReadingTest {
     @CsvSource(delimiter = '|', value = {
         "Ask() from n0   | 2 messages can be meant, #8, #9: give the number.",
         "#99             | There is no #99: the run has events #0 to #10.",
-        "#7              | #7 is no message. Each message has two numbers, those of its sending and of its arrival; both are right.",
+        "#7              | #7 is not a message. Each message has two numbers, one for its sending and one for its arrival; either will do.",
         "#1 or #8        | That is more than one message; one is asked for.",
         "Answer(5)       | No message of this run is called so. Give its number, as in “#1”, or its text and its sender."})
     void unclear(String given, String said) {

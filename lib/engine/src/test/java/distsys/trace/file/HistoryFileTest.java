@@ -128,7 +128,7 @@ class HistoryFileTest {
             assertEquals("h, line 1: the event has no process; an event has type, process, f and value, and perhaps time", refused("{:type :invoke}"));
             assertTrue(refused(CALL + "]").startsWith("h, line 2: a \"]\" that closes nothing"));
             assertTrue(refused("[".repeat(100)).contains("nested more than"));
-            assertTrue(refused("[1]").contains("this is no event"));
+            assertTrue(refused("[1]").contains("this is not an event"));
         }
 
         @Test @DisplayName("a file without end is not read to its end: operations and the length of lines are bounded")

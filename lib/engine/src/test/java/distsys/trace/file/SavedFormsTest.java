@@ -73,7 +73,7 @@ class SavedFormsTest {
         assertTrue(assertThrows(HistoryFault.class, () -> file("PK\3\4".getBytes(StandardCharsets.ISO_8859_1))).getMessage().endsWith(
                 "the file is packed by zip; unpack it first (of packed files only gzip is read)"));
         assertTrue(assertThrows(HistoryFault.class, ()
-                -> file(EDN.getBytes(StandardCharsets.ISO_8859_1))).getMessage().contains("line 1: something here is no UTF-8 text"));
+                -> file(EDN.getBytes(StandardCharsets.ISO_8859_1))).getMessage().contains("line 1: something here is not UTF-8 text"));
     }
 
     /** What precedes an event in a log: of the old etcd test, of newer ones, and since Jepsen 0.3.12. */

@@ -63,7 +63,7 @@ final class Lists extends Dependencies {
         return switch (((MicroOp.Read) log.op(t, step)).value()) {
             case null -> List.of();
             case List<?> list -> list;
-            case Object other -> throw new IllegalArgumentException(who(t) + " read " + other + " from " + log.key(step) + ", which is no list");
+            case Object other -> throw new IllegalArgumentException(who(t) + " read " + other + " from " + log.key(step) + ", which is not a list");
         };
     }
 

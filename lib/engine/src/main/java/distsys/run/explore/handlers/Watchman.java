@@ -109,7 +109,7 @@ public final class Watchman {
     }
 
     private static String transientChanged(Member f) {
-        return "the transient field " + f + " was changed, but the word transient says that it is no part of the node's state; leave the word out";
+        return "the transient field " + f + " was changed, but the word transient says that it is not part of the node's state; leave the word out";
     }
 
     /** A field that was changed though another node holds the very same thing. */
