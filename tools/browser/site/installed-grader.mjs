@@ -1,6 +1,7 @@
 // The site's exercise screen with the real grader, in an installed JVM (distsys.judge.grade.Gallery) instead of the tab's slower one.
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
+import { paste } from '../pasting.mjs';
 import { LineServer } from '../servers.mjs';
 import { root } from '../settings.mjs';
 
@@ -29,7 +30,7 @@ export class InstalledGrader extends LineServer {
     await page.route('**/run/ask', async (route) => route.fulfill({ body: await this.ask(route.request().postData()) }));
     await page.goto(`exercises/${exercise}/${exercise}.html`, { waitUntil: 'commit' });
     await page.locator('.ex-code .cm-content').press('ControlOrMeta+a', PATIENCE);
-    await page.keyboard.insertText(source);
+    await paste(page, source);
     if (stage) await page.locator('.ex-stages button').nth(stage).click();
     await page.locator('.ex-check').click();
     await expect(page.locator('.ex-screen:not(.ex-busy) .ex-verdict:not([data-state=new])')).toBeVisible(PATIENCE);

@@ -1,6 +1,7 @@
 // What a learner does on the first lesson's page, and with a link to a run.
 import { deflateSync, inflateSync } from 'node:zlib';
 import { expect } from '../fixtures.mjs';
+import { paste } from '../pasting.mjs';
 import { press } from '../touching.mjs';
 import { lessonAt, pageOf } from './changing-site.mjs';
 
@@ -32,7 +33,7 @@ export async function edit(cell, before, after) {
   });
   expect(source).toMatch(before);
   await editor.press('ControlOrMeta+a');
-  await cell.page().keyboard.insertText(source.replace(before, after));
+  await paste(cell.page(), source.replace(before, after));
   await expect(statusOf(cell)).toHaveText('Changed, but not run yet.');
 }
 
@@ -51,7 +52,7 @@ export async function leaveExercise(page) {
 /** Replaces the code on an exercise's screen. */
 export async function write(page, source) {
   await page.locator('.ex-code .cm-content').press('ControlOrMeta+a');
-  await page.keyboard.insertText(source);
+  await paste(page, source);
 }
 
 export async function copyLink(cell) {
