@@ -11,6 +11,7 @@ from ..base.cli_parser import Parser
 from ..base.failure import WRONG_USE, Failure
 from ..base.paths import COMMAND, DESK, SOLUTIONS
 from ..base.process import without_java_options
+from ..base.say import progress
 from ..install import jdk, kernel, library, setup
 
 CHECKED = (".java", ".ipynb")
@@ -78,6 +79,8 @@ def grade(options: argparse.Namespace) -> int:
         raise Failure(f"grade: --{named.replace('_', '-')} is for a folder of submissions, and {place} is one answer.", WRONG_USE)
     if not single and (options.hint or options.solution):
         raise Failure(f"grade: --hint and --solution are for one answer, and {place} is a folder of submissions.", WRONG_USE)
+    if (options.late or options.late_days) and not options.due:
+        progress("grade: --late and --late-days have no effect without --due.")
     setup.library_only()
     words = [options.place]
     for name in (*FOLDER_ONLY, "exercise"):

@@ -48,6 +48,10 @@ class Learner(CommandTest):
         self.assertIn("Other routes: main", self.course("progress", "--route", "crash").stdout)
         self.assertIn("00-first-cell (1 of 1 points", self.course("progress", "--forget", "00").stdout)
 
+    def test_a_late_penalty_without_a_deadline_gets_a_warning(self):
+        self.write("class/ann/00-first-cell.ipynb", "")
+        self.assertIn("no effect without --due", self.course("grade", "class", "--late", "10", code=1).stderr)
+
     @covers("review")
     def test_review_asks_about_a_lesson_that_was_read(self):
         self.write("desk/progress.json", {"version": 1, "lessons": {"15-time-and-clocks": {"at": "2020-01-01T00:00:00Z"}}})

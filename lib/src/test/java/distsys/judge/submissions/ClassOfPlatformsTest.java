@@ -200,14 +200,19 @@ class ClassOfPlatformsTest {
         Path folder = Files.createDirectories(place.resolve("damaged")), table = place.resolve("damaged-graded/gradebook.csv");
         handIn(folder, "nbgrader", CLASS.getFirst());
         Files.writeString(Files.createDirectories(folder.resolve("ann/15-lock")).resolve("15-lock.ipynb"), "");
+        Files.writeString(Files.createDirectories(folder.resolve("bob")).resolve("homework.pdf"), "a scan");
         GradeFolder.grade(GradeOrder.of(folder.toString(), "--exercise", EXERCISE, "--exercise", "15-lock"));
         String before = Files.readString(table);
-        assertTrue(before.endsWith("\nann,1,not graded,\n"), before);
+        assertTrue(before.endsWith("\nann,1,not graded,\nbob,not graded,not graded,\n"), before);
         for (byte[] saved : List.of(Files.readAllBytes(table), before.replace(',', ';').getBytes(StandardCharsets.UTF_16LE))) {
             Files.write(table, saved);
             GradeFolder.grade(GradeOrder.of(folder.toString(), "--exercise", EXERCISE));
             assertEquals(before, Files.readString(table));
         }
+
+        Files.writeString(folder.resolve("ann/15-lock/15-lock.ipynb"), Submissions.notebook(List.of("class Repaired { }")));
+        GradeFolder.grade(GradeOrder.of(folder.toString(), "--exercise", EXERCISE));
+        assertEquals(before.replace("ann,1,not graded", "ann,1,not yet"), Files.readString(table));
     }
 
     @Test @DisplayName("gets no column for an exercise that is not due, even if a file cannot be read")

@@ -109,7 +109,7 @@ class PlatformsTest {
         assertTrue(platforms.notes().getFirst().startsWith("canvas.csv leaves out 44-vote"), platforms.notes()::toString);
     }
 
-    @Test @DisplayName("an exercise for which no one has a mark is left out of every export, with a note")
+    @Test @DisplayName("an exercise without any graded file is left out of every export, with a note")
     void withoutMarks() {
         unread = Map.of("roebob_12", Set.of(VOTE));
         with("doejane_11", CLOCK, true);
@@ -122,6 +122,22 @@ class PlatformsTest {
             assertEquals(List.of(export.getKey() + " leaves out 44-vote, for which no one has a mark yet."),
                     platforms.notes().stream().filter(note -> note.contains(VOTE)).toList());
         }
+    }
+
+    @Test @DisplayName("Moodle: a note counts the students whose grade is held back")
+    void heldBack() {
+        unread = Map.of("Jane_11", Set.of(VOTE));
+        String sheet = "Identifier,Full name,Grade,Last modified (grade)\nParticipant 11,Jane,55,-\n";
+        Platforms platforms = with("Jane_11", CLOCK, true).with("Bob_12", VOTE, true).platforms(sheet);
+        assertEquals(Platforms.MARK + sheet, platforms.tables(Sender.MOODLE).get("moodle.csv"));
+        assertTrue(platforms.notes().contains("moodle.csv has no new grade for 1 student whose work is not all graded."));
+    }
+
+    @Test @DisplayName("Moodle: no one gets full marks for one exercise while another has no graded submission")
+    void unknownScale() {
+        unread = Map.of("Bob_12", Set.of(VOTE));
+        String sheet = "Identifier,Full name,Grade,Maximum Grade,Last modified (grade)\nParticipant 11,Jane,55,100,-\n";
+        assertEquals(Platforms.MARK + sheet, with("Jane_11", CLOCK, true).table(sheet, Sender.MOODLE));
     }
 
     @Test @DisplayName("Moodle: blanks and line endings in comments stay, too")

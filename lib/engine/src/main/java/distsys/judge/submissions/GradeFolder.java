@@ -201,13 +201,13 @@ public final class GradeFolder {
 
     /**
      * The results so far. Those of exercises that are not asked for now stand as they are, whichever library gave them, if they are about
-     * what is handed in now. If such an exercise has marks, a hand-in without a result is awaited, so that no total counts it as 0.
+     * what is handed in now. If such an exercise has a column, a hand-in without a result is awaited, so that no total counts it as 0.
      *
      * @param again whether others may have written some
      */
     private List<Graded> look(boolean again) throws IOException {
         var all = new ArrayList<Graded>();
-        var listed = new HashSet<String>();
+        var listed = new HashSet<>(earlierExercises);
         for (Task task : handIns.tasks()) {
             boolean isAsked = handIns.isAsked(task);
             Result result = results.get(task);

@@ -249,7 +249,7 @@ final class Gradebook {
         if (mark.late() > 0) all.add(late(mark));
         for (String note : mark.result().notes()) all.add(note + ".");
         if (mark.files() > 1) all.add("Found in " + mark.files() + " files; " + mark.graded().task().submission().place() + " counts.");
-        if (mark.isPenalized()) all.add(mark.result().points() + " points if it had been on time.");
+        if (mark.isPenalized()) all.add(Plural.of(mark.result().points(), "point") + " if it had been on time.");
         return String.join(" ", all);
     }
 }

@@ -113,9 +113,12 @@ final class HandIns {
         Set<String> due = listed.stream().map(task -> task.exercise().id()).collect(Collectors.toSet());
         var all = new TreeMap<String, Set<String>>();
         missing.forEach((student, ids) -> all.put(student, new TreeSet<>(ids)));
-        for (String student : unsure) all.get(student).addAll(due);
-        if (asked.isEmpty()) return all;
-        all.values().forEach(ids -> ids.removeIf(id -> !due.contains(id) && !asked.contains(id) && !earlier.contains(id)));
+        if (!asked.isEmpty()) {
+            all.values().forEach(ids -> ids.removeIf(id -> !due.contains(id) && !asked.contains(id) && !earlier.contains(id)));
+        }
+        var columns = new HashSet<>(due);
+        all.values().forEach(columns::addAll);
+        for (String student : unsure) all.get(student).addAll(columns);
         return all;
     }
 

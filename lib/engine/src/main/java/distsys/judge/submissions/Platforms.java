@@ -190,12 +190,19 @@ final class Platforms {
     private List<List<String>> moodle() {
         int grade = roster.column("Grade"), most = roster.column("Maximum Grade");
         int outOf = exercises.stream().mapToInt(marks::outOf).sum();
-        if (outOf > 0) notes.add("moodle.csv: full marks are " + Plural.of(outOf, "point") + " in " + String.join(", ", exercises) + ".");
+        // Without one exercise's points in the full marks, a student who skipped it could get 100%.
+        boolean isScaleKnown = outOf > 0 && exercises.size() == marks.exercises().size();
+        notes.add(isScaleKnown ? "moodle.csv: full marks are " + Plural.of(outOf, "point") + " in " + String.join(", ", exercises) + "."
+                : "moodle.csv has no new grades, because full marks are not known until each exercise has a graded submission.");
+        long waiting = students.values().stream().filter(student -> marks.total(student).isEmpty()).count();
+        if (isScaleKnown && waiting > 0) {
+            notes.add("moodle.csv has no new grade for " + Plural.of(waiting, "student") + " whose work is not all graded.");
+        }
         var table = new ArrayList<List<String>>(List.of(roster.titles()));
         for (Row row : roster.rows()) {
             var line = new ArrayList<>(row.cells());
             while (line.size() <= grade) line.add("");
-            String total = students.containsKey(row) ? marks.total(students.get(row)) : "";
+            String total = isScaleKnown && students.containsKey(row) ? marks.total(students.get(row)) : "";
             if (!total.isEmpty()) line.set(grade, scaled(Double.parseDouble(total), outOf, row.cell(most)));
             table.add(line);
         }
