@@ -398,10 +398,12 @@ knob("cap (s)", 1, 16, cap -> backOff(ms(250), seconds(cap))).at(4)
 // random partner among *all* other nodes and sends it a **digest**, a summary of what it has. Ours simply lists the values. The partner
 // responds with the values that the digest lacks.
 //
-// If n0 has {7} and n1 has {8}, then n1 sends `Digest([8])` and gets back `Gossip([7])`. In its own turn, n0 fetches 8 in the same way.
+// Suppose that a client has given 7 to n0 and 8 to n1. Then n1 sends `Digest([8])` and gets back `Gossip([7])`. In its own turn,
+// n0 fetches 8 in the same way.
 
 // %% jupyter={"source_hidden": true}
 // Drawing: two nodes exchange digests
+// Without the client's row, the state panel would miss the values that the client sent.
 cluster(2, () -> AntiEntropy.alone(ms(500)))
         .with(1, () -> new Teller(Overlay.line(2), 0, 2, new Telling(ms(300), 0, 7), new Telling(ms(350), 1, 8)))
         .names("n0", "n1", "client").latency(constant(ms(50))).seed(3).run(ms(1_100))
@@ -662,7 +664,7 @@ scoreboard(entrants)
 // %% [markdown]
 // ## 9 · Exercise: a broadcast that loses nothing
 //
-// Write the node described in sections 4 and 5. The skeleton below already does everything from lesson 05; you fill in four gaps. For each
+// Write the node described in sections 4 and 5. The skeleton below builds on the node of lesson 05; you fill in four gaps. For each
 // neighbour, the field `owed` holds the values that the neighbour has been sent but has not acknowledged, and `wait` holds the current wait
 // between retries. `new Alarm(neighbour.index())` is the alarm for a neighbour, and `members().get(number)` is the neighbour that the alarm
 // with this number belongs to. `after(duration, alarm)` sets an alarm (or restarts it, if it is already set), and `cancel(alarm)` cancels
@@ -801,7 +803,8 @@ incident.withArguments().numbered().withFields().between(ms(950).toNanos(), ms(3
 // %% [markdown]
 // **Configurations.** The two tables below compare six configurations of the same 25 nodes, on a healthy day and on a day with a ten-second
 // partition (a *cut*). The last column of the second table is the time to heal. A and B retry with one timer per neighbour, not one
-// per value, so A's time differs from that of `Resender`. Which configuration suits each of these two applications?
+// per value, so A's time differs from that of *retries* in the lesson.
+// Which configuration suits each of these two applications?
 //
 // - `chat`: on a healthy day, *even the slowest* value must reach every node within 1 s; after a partition, the time to heal must be at
 //   most 2 s. Among the configurations that achieve this, choose the one with the fewest messages.
@@ -1004,7 +1007,7 @@ distsys.see.Showpiece withResults(distsys.see.Showpiece page, Supplier<? extends
                     In virtual time, seed 1. 3c: 5 nodes, 10 requests a second for 20 s, with a partition from 10 s to 20 s. 3d and 3e: \
                     25 nodes, 100 ms per hop, 100 requests a second, half of them reads. The last target adds a partition to that run.""")
             .chart(healing(node, seconds(10)))
-            .run(story.spaceTime().withArguments().withFields().between(ms(250), seconds(6)).byStep().subtitle("seed 4")
+            .run(story.spaceTime().withArguments().withFields().between(seconds(1), seconds(6)).byStep().subtitle("seed 4")
                     .title("A partition from 1 s to 3 s: by 6 s, " + (3 - missing) + " of 3 values have reached every node"));
 }
 
@@ -1012,7 +1015,7 @@ distsys.see.Showpiece withResults(distsys.see.Showpiece page, Supplier<? extends
 Supplier<Node<?>> mine = () -> new Reconciler(seconds(2), true);
 var page = showpiece("", "My broadcast service, tested under load and partitions")
         .words("What I built", """
-                Every node floods new values along a tree, without acknowledgements. \
+                Every node floods new values to its neighbours and never retries. \
                 At regular intervals it tells a random node what it has, and gets \
                 back what it lacks, so values missed in a partition are filled in.""")
         .words("Why this design", """

@@ -346,7 +346,7 @@ class Redefinitions(KernelCase):
         clock = "class Clock implements LogicalClock { long t; %s }"
         step = "public long tick() { return ++t; } public long receive(long other) { t = Math.max(t, other); return ++t; }"
         self.cell(clock % step)
-        self.assertIn("Nothing was asked yet", self.cell('answers("15-lamport-clock", 1)').value)
+        self.assertIn("There are no questions yet", self.cell('answers("15-lamport-clock", 1)').value)
         self.cell('questions("15-lamport-clock", Clock.class, "Jane")')
         self.assertNotIn("earlier", self.cell('answers("15-lamport-clock", 1)').value)
         self.cell(clock % ("int changed; " + step))

@@ -219,8 +219,8 @@ public final class LoadResult implements Shown {
                 String.format(Locale.ROOT, "%.2f a request between nodes and services", messagesPerRequest()));
         if (Double.isNaN(medianLatency())) return list;
         // Only the very last read decides what is lost, so in a failed run some nodes may never get the other values either.
-        return list.check("latency", true, String.format(Locale.ROOT, "%s after %.0f ms (median), %.0f ms (slowest)",
-                isValid() ? "a value is everywhere" : "lost values aside, the last read to miss a value comes",
+        return list.check("latency", true, String.format(Locale.ROOT, "%s %.0f ms (median), %.0f ms (slowest)",
+                isValid() ? "a value is everywhere after" : "not counting lost values, a value was missing from reads for",
                 medianLatency(), slowestLatency()));
     }
 

@@ -53,7 +53,7 @@ public final class Readings {
                 .allMatch(word -> text(reading).contains(word.toLowerCase(Locale.ROOT)))).toList();
         int minutes = found.stream().mapToInt(Reading::minutes).sum();
         Grid table = Grid.of(Plural.of(found.size(), "text") + ", " + minutes / 60 + " h " + minutes % 60 + " min",
-                words.length == 0 ? "all that the course reads; 70 are those without a lesson of their own" : "about "
+                words.length == 0 ? "texts without a lesson of their own are listed under lesson 70" : "about "
                         + String.join(" ", words))
                 .heads("title", List.of("who", "minutes", "lesson", "afterwards you can", "address"));
         for (Reading r : found) {

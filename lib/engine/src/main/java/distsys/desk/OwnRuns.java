@@ -29,11 +29,13 @@ public final class OwnRuns {
     public static Shown mark(String exercise, List<String> answers) {
         Asked asked = ASKED.get(exercise);
         String again = "run the cell questions(\"" + exercise + "\", …)";
-        if (asked == null) return new Sentence("Nothing was asked yet: " + again + " first.");
+        if (asked == null) return new Sentence("There are no questions yet: " + again + " first.");
         if (Drafts.changes(asked.answer) > asked.changes) {
             return new Sentence("The questions are about an earlier version of " + asked.answer.getSimpleName() + ": " + again + " again.");
         }
-        if (OwnRun.plain(asked.own.name()).isEmpty()) return new Sentence("Nothing was asked yet: " + again + " with your name first.");
+        if (OwnRun.plain(asked.own.name()).isEmpty()) {
+            return new Sentence("There are no questions yet: " + again + " with your name first.");
+        }
         return QuestionSheet.marked(asked.own, answers);
     }
 }

@@ -23,8 +23,8 @@ public record Machine(int cores, double speed, int disks, Duration seek, double 
             throw new IllegalArgumentException("a machine has at least one core and one disk, not " + cores + " and " + disks);
         }
         if (!(speed > 0) || !(diskRate > 0) || !(card >= 0) || seek.isNegative()) {
-            throw new IllegalArgumentException("speeds and rates are more than 0, and a card's rate of 0 means no limit; not " + speed + ", "
-                    + diskRate + ", " + card);
+            throw new IllegalArgumentException("speeds and rates must be positive (a card's rate may be 0, for no limit), but were "
+                    + speed + ", " + diskRate + ", " + card);
         }
     }
 

@@ -35,7 +35,7 @@ class CoverageTest {
                 """, c.text());
     }
 
-    @Test @DisplayName("counts the value that a cas writes, whichever it expects")
+    @Test @DisplayName("counts the value that a cas writes, not the one it expects")
     void cas() {
         History h = History.recorder().invoke("a", "write", 1L).ok("a", null).invoke("a", "cas", List.of(1L, 2L)).ok("a", null)
                 .invoke("a", "cas", List.of(2L, 1L)).ok("a", null).history();

@@ -67,7 +67,7 @@ class BroadcastSubmissionsTest {
                 keeper(READ, "while (list.size() < 1_000_000_000) { if (list.size() > 1_000_000_000) break; } " + OK, COPY)));
         table.put("throws", new Expected(0, "IndexOutOfBoundsException", keeper(READ, "list.get(list.size() + 1); " + OK, COPY)));
         table.put("does-not-compile", new Expected(0, "does not compile", keeper(READ, "list.add(value", COPY)));
-        table.put("wrong-type", new Expected(0, "is no Node", "class Keeper { int keep(int value) { return value; } }"));
+        table.put("wrong-type", new Expected(0, "not of type Node", "class Keeper { int keep(int value) { return value; } }"));
         Submissions.sample(place, "04-keeper", IMPORTS, "Keeper", table, "live-list");
     }
 
@@ -93,7 +93,8 @@ class BroadcastSubmissionsTest {
         table.put("throws", new Expected(0, "NoSuchElementException", spreader("List.of().getFirst();")));
         table.put("does-not-compile", new Expected(0, "does not compile", spreader("seen.add(value")));
         table.put("wrong-type",
-                new Expected(0, "is no Node", "class Spreader implements Comparable<String> { public int compareTo(String s) { return "
+                new Expected(0, "not of type Node",
+                        "class Spreader implements Comparable<String> { public int compareTo(String s) { return "
                 + "0; } }"));
         Submissions.sample(place, "05-spreader", IMPORTS, "Spreader", table, "on-the-grid");
     }

@@ -27,7 +27,7 @@ class CapSubmissionsTest {
         t.put("endless", new Expected(0, "a loop in it does not end", policy("while (true) { }")));
         t.put("throws", new Expected(0, "IndexOutOfBoundsException", policy("return reachable.get(members.size()) == null;")));
         t.put("broken", new Expected(0, "does not compile", policy("return op = ;")));
-        t.put("other", new Expected(0, "is no Policy", "class MyPolicy implements Comparable<String> { public int compareTo(String "
+        t.put("other", new Expected(0, "not of type Policy", "class MyPolicy implements Comparable<String> { public int compareTo(String "
                 + "other) { return 0; } }"));
         Submissions.sample(place, "01-policy", "import distsys.algo.cap.*;", "MyPolicy", t, "half");
     }

@@ -60,7 +60,7 @@ class ConsensusSubmissionsTest {
         t.put("broken", new Expected(0, "does not compile", villain("true", "return best +;")));
         t.put("other-result", new Expected(0, "valence must return List<Integer>, yours returns Set<Integer>", villain("true", NEXT)
                 .replace("public List<Integer> valence", "public Set<Integer> valence").replace("List.copyOf(values)", "values")));
-        t.put("other", new Expected(0, "is no Adversary", "class Villain implements Comparable<String> { public int compareTo(String "
+        t.put("other", new Expected(0, "not of type Adversary", "class Villain implements Comparable<String> { public int compareTo(String "
                 + "other) { return 0; } }"));
         Submissions.sample(place, "40-adversary", "import distsys.algo.consensus.*;", "Villain", t, "cut-off");
     }
@@ -82,7 +82,7 @@ class ConsensusSubmissionsTest {
         t.put("other-result", new Expected(0, "termination must return List<Integer>, yours returns Set<Integer>",
                 checkers(AGREEMENT, VALIDITY).replace("public List<Integer> t", "public Set<Integer> t")
                 .replace("List.copyOf(owing)", "owing")));
-        t.put("other", new Expected(0, "is no Checkers", "class MyCheckers { boolean agreement(Object log) { return true; } }"));
+        t.put("other", new Expected(0, "not of type Checkers", "class MyCheckers { boolean agreement(Object log) { return true; } }"));
         Submissions.sample(place, "40-checkers", "import distsys.algo.consensus.*;", "MyCheckers", t, "survivors");
     }
 

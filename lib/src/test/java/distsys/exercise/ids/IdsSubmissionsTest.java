@@ -27,7 +27,7 @@ class IdsSubmissionsTest {
         t.put("endless", new Expected(0, "a loop in it does not end", ids("", "while (true) { made++; }")));
         t.put("throws", new Expected(0, "ArithmeticException", ids("", "return made / life;")));
         t.put("broken", new Expected(0, "does not compile", ids("", "return made +;")));
-        t.put("other", new Expected(0, "is no Issuer", "class MyIds { Object nextId() { return 1; } }"));
+        t.put("other", new Expected(0, "not of type Issuer", "class MyIds { Object nextId() { return 1; } }"));
         Submissions.sample(place, "03-unique-ids", "import distsys.algo.ids.*;", "MyIds", t, "not-synced");
     }
 

@@ -163,7 +163,7 @@ class HelpTest {
         assertEquals(Attempt.NO_SOLUTION, ask("solution").get("problem").asText());
         assertEquals(CLOCK + " has no stage \"x\".", ask("solution", "stage", "x").get("problem").asText());
         assertTrue(ask("check", "class", "Missing").get("problem").asText().startsWith("There is no class Missing"));
-        assertTrue(check(Zero.class).get("headline").asText().startsWith("Zero is no LogicalClock"));
+        assertTrue(check(Zero.class).get("headline").asText().startsWith("Zero is not of type LogicalClock"));
     }
 
     @Test void anOlderFileKeepsItsHintsAndCountsAsSolved(@TempDir Path desk) throws IOException {

@@ -105,10 +105,10 @@ class OwnRunTest {
         assertEquals("There is no run of your class yet. There is no class to grade: null was given.", problem(CLOCK.id(), null, "Jane"));
     }
 
-    @Test @DisplayName("without a name sends the cell with the answers back to the one with the questions")
+    @Test @DisplayName("asks for a name before it marks any answers")
     void nameless() {
         OwnRuns.ask(CLOCK.id(), Mine.class, "");
-        assertEquals("Nothing was asked yet: run the cell questions(\"15-lamport-clock\", …) with your name first.",
+        assertEquals("There are no questions yet: run the cell questions(\"15-lamport-clock\", …) with your name first.",
                 OwnRuns.mark(CLOCK.id(), List.of("")).text());
     }
 

@@ -50,7 +50,8 @@ class GradeFolderTest {
         t.put("typo", e(0, "a name that is not defined", IMPORTS, clock("", TICK, "tiem = Math.max(time, stamp) + 1; return time;"), GRADE));
         t.put("does-not-compile", e(0, "does not compile: line 4", IMPORTS, clock("", TICK, "return time +;"), GRADE));
         t.put("wrong-signature", e(0, "tick() returns int and must return long", IMPORTS, "class LamportClock {\n int t;\n public int tick() { return ++t; }\n public long receive(long s) { return ++t; }\n}", GRADE));
-        t.put("wrong-type", e(0, "is no LogicalClock", IMPORTS, "class LamportClock implements Comparable<String> { public int compareTo(String other) { return 0; } }", GRADE));
+        t.put("wrong-type", e(0, "not of type LogicalClock", IMPORTS,
+                "class LamportClock implements Comparable<String> { public int compareTo(String other) { return 0; } }", GRADE));
         t.put("endless-loop", e(0, "took more than 10,000,000 steps", IMPORTS, clock("", "while (true) { }", RECEIVE), GRADE));
         t.put("endless-recursion", e(0, "calls itself without end", IMPORTS, clock("", "return tick() + 1;", RECEIVE), GRADE));
         t.put("ten-gigabytes", e(0, "more memory than there is", IMPORTS, clock("", "var all = new java.util.ArrayList<long[]>(); for (int i = 0; i < 1250; i++) all.add(new long[1 << 20]); return ++time;", RECEIVE), GRADE));

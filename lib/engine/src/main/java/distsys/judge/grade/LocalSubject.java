@@ -69,7 +69,8 @@ public final class LocalSubject<T> implements Subject<T> {
         if (!type.isAssignableFrom(answer)) {
             String lacking = type.isInterface() ? lacking(type, answer) : "";
             if (type.isInterface() && lacking.isEmpty()) return withConstructor(type, parameters, answer, name);     // all is there but the word
-            throw LearnersFault.unusable(name + " is no " + type.getSimpleName() + (lacking.isEmpty() ? "" : ": " + lacking) + "; write class " + name + " " + link(type) + " { … }.");
+            throw LearnersFault.unusable(name + " is not of type " + type.getSimpleName() + (lacking.isEmpty() ? "" : ": " + lacking)
+                    + "; write class " + name + " " + link(type) + " { … }.");
         }
         if (answer.isInterface()) throw LearnersFault.unusable(name + " is an interface; write a class.");
         if (answer.isEnum()) throw LearnersFault.unusable(name + " is an enum, of which no new objects can be made; write a class.");

@@ -57,7 +57,7 @@ public final class QuestionSheet implements Shown {
     private String how() {
         List<Event> answers = own.questions().all().stream().map(Question::answer).toList();
         Event example = Messages.sent(own.run()).stream().filter(e -> !answers.contains(e)).findFirst().orElse(answers.getFirst());
-        return "Answer in the next cell: with a number of the picture, “#" + example.seq() + "”, or with the text and the sender, “"
+        return "Answer in the next cell with an event's number, “#" + example.seq() + "”, or with the text and the sender, “"
                 + Listing.message(example) + " from " + example.from() + "”.";
     }
 

@@ -78,7 +78,7 @@ public final class HistoryFile {
         if (READABLE.matcher(line).lookingAt()) throw in.fault("this history.txt is for readers; history.jsonl beside it is the same for "
                 + CourseCommand.of("check"));
         if (in.peek() == Source.END || start.isEmpty()) throw new HistoryFault(in.name, 0, "there is no operation in it");
-        throw in.fault("this begins like no history; the formats are " + HistoryFormat.words() + ", and --format names one");
+        throw in.fault("this does not look like a history; the formats are " + HistoryFormat.words() + ", and --format names one");
     }
 
     private static void edn(Source in, Events events, HistoryFormat format) {

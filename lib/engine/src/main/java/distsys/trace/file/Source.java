@@ -38,8 +38,8 @@ final class Source {
     /** The next character, which stays; {@link #END} after the last. */
     int peek() {
         if (at == filled && !fill()) return END;
-        if (buffer[at] == BROKEN) throw fault("something here is not UTF-8 text; save the file as UTF-8, or name the right file if it is "
-                + "none of text");
+        if (buffer[at] == BROKEN) throw fault("something here is not UTF-8 text; save the file as UTF-8, or check that you named "
+                + "the right file");
         return buffer[at];
     }
 

@@ -121,7 +121,7 @@ class HistoryFileTest {
         @Test void nothingAtAll() {
             assertEquals("h: there is no operation in it", refused(""));
             assertEquals("h: there is no operation in it", refused("[]"));
-            assertTrue(refused("\u007fELF\u0001").contains("this begins like no history; the formats are edn, json, etcd, kv"));
+            assertTrue(refused("\u007fELF\u0001").contains("this does not look like a history; the formats are edn, json, etcd, kv"));
         }
 
         @Test void missingKeysAndStrayBrackets() {
