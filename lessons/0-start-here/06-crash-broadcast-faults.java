@@ -1007,7 +1007,8 @@ distsys.see.Showpiece withResults(distsys.see.Showpiece page, Supplier<? extends
                     In virtual time, seed 1. 3c: 5 nodes, 10 requests a second for 20 s, with a partition from 10 s to 20 s. 3d and 3e: \
                     25 nodes, 100 ms per hop, 100 requests a second, half of them reads. The last target adds a partition to that run.""")
             .chart(healing(node, seconds(10)))
-            .run(story.spaceTime().withArguments().withFields().between(seconds(1), seconds(6)).byStep().subtitle("seed 4")
+            .run(story.spaceTime().withArguments().withFields().between(seconds(1), seconds(6)).byStep()
+                    .subtitle("seed 4; value 1 was broadcast before the partition")
                     .title("A partition from 1 s to 3 s: by 6 s, " + (3 - missing) + " of 3 values have reached every node"));
 }
 

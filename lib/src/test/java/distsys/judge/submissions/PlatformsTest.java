@@ -119,7 +119,8 @@ class PlatformsTest {
             Platforms platforms = platforms(roster);
             var export = platforms.tables(Sender.CANVAS).entrySet().iterator().next();
             assertFalse(export.getValue().contains(VOTE), export::getValue);
-            assertEquals(List.of(export.getKey() + " leaves out 44-vote, for which no one has a mark yet."),
+            String effect = roster.equals(moodle) ? " has no new grades until you grade " : " leaves out ";
+            assertEquals(List.of(export.getKey() + effect + "44-vote, for which no one has a mark yet."),
                     platforms.notes().stream().filter(note -> note.contains(VOTE)).toList());
         }
     }
@@ -130,7 +131,7 @@ class PlatformsTest {
         String sheet = "Identifier,Full name,Grade,Last modified (grade)\nParticipant 11,Jane,55,-\n";
         Platforms platforms = with("Jane_11", CLOCK, true).with("Bob_12", VOTE, true).platforms(sheet);
         assertEquals(Platforms.MARK + sheet, platforms.tables(Sender.MOODLE).get("moodle.csv"));
-        assertTrue(platforms.notes().contains("moodle.csv has no new grade for 1 student whose work is not all graded."));
+        assertTrue(platforms.notes().contains("moodle.csv has no new grade for 1 student without a total in gradebook.csv."));
     }
 
     @Test @DisplayName("Moodle: no one gets full marks for one exercise while another has no graded submission")

@@ -31,6 +31,7 @@ final class Platforms {
     private final Marks marks;
     /** Only those with a result, because nothing else says how many points an exercise is worth. */
     private final List<String> exercises;
+    private final List<String> omitted;
     /** Null if nobody gave one. */
     private final Roster roster;
     private final Map<Row, String> students = new HashMap<>();
@@ -40,6 +41,7 @@ final class Platforms {
         this.marks = marks;
         this.roster = roster;
         exercises = marks.exercises().stream().filter(id -> marks.outOf(id) > 0).toList();
+        omitted = marks.exercises().stream().filter(id -> !exercises.contains(id)).toList();
         if (roster == null) return;
         var fitting = new LinkedHashMap<Row, List<String>>();
         for (String student : marks.students()) {
@@ -65,10 +67,10 @@ final class Platforms {
     /** The tables, by the names of their files. @param sender who has named the files that were handed in */
     Map<String, String> tables(Found.Sender sender) {
         Map<String, String> tables = export(sender);
-        List<String> omitted = marks.exercises().stream().filter(id -> !exercises.contains(id)).toList();
         if (omitted.isEmpty()) return tables;
+        String effect = roster != null && roster.kind() == Roster.Kind.MOODLE ? " has no new grades until you grade " : " leaves out ";
         for (String file : tables.keySet()) {
-            notes.add(file + " leaves out " + String.join(", ", omitted) + ", for which no one has a mark yet.");
+            notes.add(file + effect + String.join(", ", omitted) + ", for which no one has a mark yet.");
         }
         return tables;
     }
@@ -191,12 +193,13 @@ final class Platforms {
         int grade = roster.column("Grade"), most = roster.column("Maximum Grade");
         int outOf = exercises.stream().mapToInt(marks::outOf).sum();
         // Without one exercise's points in the full marks, a student who skipped it could get 100%.
-        boolean isScaleKnown = outOf > 0 && exercises.size() == marks.exercises().size();
-        notes.add(isScaleKnown ? "moodle.csv: full marks are " + Plural.of(outOf, "point") + " in " + String.join(", ", exercises) + "."
-                : "moodle.csv has no new grades, because full marks are not known until each exercise has a graded submission.");
+        boolean isScaleKnown = outOf > 0 && omitted.isEmpty();
+        if (isScaleKnown) {
+            notes.add("moodle.csv: full marks are " + Plural.of(outOf, "point") + " in " + String.join(", ", exercises) + ".");
+        }
         long waiting = students.values().stream().filter(student -> marks.total(student).isEmpty()).count();
         if (isScaleKnown && waiting > 0) {
-            notes.add("moodle.csv has no new grade for " + Plural.of(waiting, "student") + " whose work is not all graded.");
+            notes.add("moodle.csv has no new grade for " + Plural.of(waiting, "student") + " without a total in gradebook.csv.");
         }
         var table = new ArrayList<List<String>>(List.of(roster.titles()));
         for (Row row : roster.rows()) {
