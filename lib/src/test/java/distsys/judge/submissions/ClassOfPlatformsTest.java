@@ -152,7 +152,7 @@ class ClassOfPlatformsTest {
         }
         assertEquals(files(place.resolve("one")), files(place.resolve("parts")));
 
-        Files.delete(Files.list(place.resolve("parts/results")).sorted().toList().getFirst());
+        Files.delete(place.resolve("parts/results/bob--" + EXERCISE + "--" + EXERCISE + ".json"));
         Files.writeString(place.resolve("parts/results/.half.json"), "{\"key\":");
         for (String part : List.of("2/3", "1/3", "3/3")) {
             GradeFolder.grade(GradeOrder.of(folder.toString(), "--out", place.resolve("parts").toString(), "--share", part));
@@ -204,11 +204,16 @@ class ClassOfPlatformsTest {
         GradeFolder.grade(GradeOrder.of(folder.toString(), "--exercise", EXERCISE, "--exercise", "15-lock"));
         String before = Files.readString(table);
         assertTrue(before.endsWith("\nann,1,not graded,\nbob,not graded,not graded,\n"), before);
-        for (byte[] saved : List.of(Files.readAllBytes(table), before.replace(',', ';').getBytes(StandardCharsets.UTF_16LE))) {
-            Files.write(table, saved);
-            GradeFolder.grade(GradeOrder.of(folder.toString(), "--exercise", EXERCISE));
-            assertEquals(before, Files.readString(table));
-        }
+
+        // As an older release left it, with no record but the table, which a spreadsheet has saved since.
+        for (String id : List.of(EXERCISE, "15-lock")) Files.delete(table.resolveSibling("results/" + id + ".due"));
+        Files.writeString(table, before.replace(',', ';'), StandardCharsets.UTF_16LE);
+        GradeFolder.grade(GradeOrder.of(folder.toString(), "--exercise", EXERCISE));
+        assertEquals(before, Files.readString(table));
+
+        Files.writeString(table, "");
+        GradeFolder.grade(GradeOrder.of(folder.toString(), "--exercise", EXERCISE));
+        assertEquals(before, Files.readString(table));
 
         Files.writeString(folder.resolve("ann/15-lock/15-lock.ipynb"), Submissions.notebook(List.of("class Repaired { }")));
         GradeFolder.grade(GradeOrder.of(folder.toString(), "--exercise", EXERCISE));

@@ -134,6 +134,31 @@ class PlatformsTest {
         assertTrue(platforms.notes().contains("moodle.csv has no new grade for 1 student without a total in gradebook.csv."));
     }
 
+    @Test @DisplayName("Moodle: blank grades get a note without a worksheet, too")
+    void heldBackWithoutWorksheet() {
+        unread = Map.of("Jane_11", Set.of(VOTE));
+        Platforms platforms = with("Jane_11", CLOCK, true).with("Bob_12", CLOCK, true).platforms("");
+        assertTrue(platforms.tables(Sender.MOODLE).get("moodle.csv").endsWith("Participant 12,Bob,10,-\nParticipant 11,Jane,,-\n"));
+        assertEquals(List.of("moodle.csv includes no points for 44-vote, for which no one has a mark yet.",
+                "moodle.csv has no new grade for 1 student without a total in gradebook.csv."), platforms.notes().subList(0, 2));
+    }
+
+    @Test @DisplayName("Moodle: a note says so if nothing was graded")
+    void nothingGraded() {
+        String sheet = "Identifier,Full name,Grade,Last modified (grade)\nParticipant 11,Jane,55,-\n";
+        Platforms platforms = platforms(sheet);
+        assertEquals(Platforms.MARK + sheet, platforms.tables(Sender.MOODLE).get("moodle.csv"));
+        assertEquals(List.of("moodle.csv has no new grades, because nothing was graded."), platforms.notes());
+    }
+
+    @Test @DisplayName("a grade has up to two decimal places, and is never rounded above the maximum")
+    void rounding() {
+        with("jane_11", CLOCK, true).with("bob_12", CLOCK, false);
+        String export = "Student,ID,Section,15-lamport-clock (7)\nPoints Possible,,,%s\nJane,11,Lab 1,%s\nBob,12,Lab 1,%s\n";
+        Map.of("1.25", "0.63", "0.125", "0.06", "0", "0").forEach((most, half) ->
+                assertEquals(export.formatted(most, most, half), table(export.formatted(most, "", ""), Sender.CANVAS)));
+    }
+
     @Test @DisplayName("Moodle: no one gets full marks for one exercise while another has no graded submission")
     void unknownScale() {
         unread = Map.of("Bob_12", Set.of(VOTE));

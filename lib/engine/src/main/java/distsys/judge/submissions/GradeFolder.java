@@ -62,7 +62,9 @@ public final class GradeFolder {
         store = new Store(order.out().resolve("results"));
         Inbox inbox = Inbox.read(order.folder(), order.layout());
         handIns = new HandIns(inbox, order.exercises());
-        earlierExercises = Gradebook.exercisesIn(order.out());
+        Set<String> recorded = store.dueExercises();
+        // The store has no record if an older release wrote it, or if it was deleted to have everything graded again.
+        earlierExercises = recorded.isEmpty() ? Gradebook.exercisesIn(order.out()) : recorded;
         sender = inbox.sender();
         Roster roster = order.roster();
         absent = roster == null ? List.of() : roster.absent(handIns.students());
@@ -108,6 +110,7 @@ public final class GradeFolder {
         if (!walled) say("grade: " + Walls.MISSING);
         handIns.ungraded().forEach((place, why) -> say("grade: not graded: " + place + ": " + why));
         for (String student : strangers) say("grade: not in the list of students: " + student);
+        store.recordAsDue(marks(look(false)).exercises());
         List<Task> asked = handIns.tasks().stream().filter(handIns::isAsked).toList();
         List<Task> own = IntStream.range(0, asked.size()).filter(order.share()::has).mapToObj(asked::get).toList();
         try (var clock = Executors.newSingleThreadScheduledExecutor(); var pool = Executors.newFixedThreadPool(order.parallel())) {

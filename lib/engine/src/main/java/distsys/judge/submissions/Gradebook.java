@@ -63,9 +63,9 @@ final class Gradebook {
     /** The exercises that have a column in the table that an earlier run wrote to this folder; none if there is no table. */
     static Set<String> exercisesIn(Path out) throws IOException {
         if (!Files.isRegularFile(out.resolve(TABLE))) return Set.of();
-        // A spreadsheet may have saved it with another separator or encoding. Ids are ASCII, to which UTF-16 only adds zero bytes.
-        String header = Files.readString(out.resolve(TABLE), StandardCharsets.ISO_8859_1).lines().findFirst().orElse("");
-        var ids = new HashSet<>(List.of(header.replace("\0", "").split("[^\\w-]+")));
+        // A spreadsheet may have saved it with another separator or encoding.
+        String header = JavaFiles.verbatim(Files.readAllBytes(out.resolve(TABLE))).lines().findFirst().orElse("");
+        var ids = new HashSet<>(List.of(header.split("[^\\w-]+")));
         ids.retainAll(Exercises.ids());
         return ids;
     }

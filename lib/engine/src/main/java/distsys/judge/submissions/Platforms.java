@@ -4,7 +4,10 @@ import distsys.judge.grade.Exercises;
 import distsys.judge.submissions.Marks.Mark;
 import distsys.judge.submissions.Roster.Row;
 import distsys.trace.Plural;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,16 +69,6 @@ final class Platforms {
 
     /** The tables, by the names of their files. @param sender who has named the files that were handed in */
     Map<String, String> tables(Found.Sender sender) {
-        Map<String, String> tables = export(sender);
-        if (omitted.isEmpty()) return tables;
-        String effect = roster != null && roster.kind() == Roster.Kind.MOODLE ? " has no new grades until you grade " : " leaves out ";
-        for (String file : tables.keySet()) {
-            notes.add(file + effect + String.join(", ", omitted) + ", for which no one has a mark yet.");
-        }
-        return tables;
-    }
-
-    private Map<String, String> export(Found.Sender sender) {
         if (roster != null && roster.kind() == Roster.Kind.CANVAS) return Map.of("canvas.csv", csv(canvas()));
         if (roster != null && roster.kind() == Roster.Kind.MOODLE) return Map.of("moodle.csv", MARK + csv(moodle()));
         return switch (sender) {
@@ -83,6 +76,10 @@ final class Platforms {
             case MOODLE -> Map.of("moodle.csv", MARK + csv(moodleFromNames()));
             case NOBODY -> Map.of();
         };
+    }
+
+    private void noteOmitted(String effect) {
+        if (!omitted.isEmpty()) notes.add(effect + " " + String.join(", ", omitted) + ", for which no one has a mark yet.");
     }
 
     // ------------------------------------------------------------------ Canvas
@@ -96,6 +93,7 @@ final class Platforms {
      * member's new grade to the whole group (grade_student in app/models/abstract_assignment.rb): the others' cells stand, too.
      */
     private List<List<String>> canvas() {
+        noteOmitted("canvas.csv leaves out");
         int first = roster.column("Section") + 1;
         Row worth = roster.possible();
         var titles = new ArrayList<>(roster.titles().subList(0, first));
@@ -158,6 +156,7 @@ final class Platforms {
      * delete one: so only those are in the table who have a mark for everything.
      */
     private List<List<String>> canvasFromNames() {
+        noteOmitted("canvas.csv leaves out");
         var titles = new ArrayList<>(List.of("Student", "ID", "Section"));
         titles.addAll(exercises);
         var possible = new ArrayList<>(List.of("Points Possible", "", ""));
@@ -191,34 +190,57 @@ final class Platforms {
      */
     private List<List<String>> moodle() {
         int grade = roster.column("Grade"), most = roster.column("Maximum Grade");
-        int outOf = exercises.stream().mapToInt(marks::outOf).sum();
-        // Without one exercise's points in the full marks, a student who skipped it could get 100%.
-        boolean isScaleKnown = outOf > 0 && omitted.isEmpty();
-        if (isScaleKnown) {
-            notes.add("moodle.csv: full marks are " + Plural.of(outOf, "point") + " in " + String.join(", ", exercises) + ".");
-        }
-        long waiting = students.values().stream().filter(student -> marks.total(student).isEmpty()).count();
-        if (isScaleKnown && waiting > 0) {
-            notes.add("moodle.csv has no new grade for " + Plural.of(waiting, "student") + " without a total in gradebook.csv.");
-        }
+        Map<Row, String> totals = worksheetTotals();
+        int outOf = fullMarks();
         var table = new ArrayList<List<String>>(List.of(roster.titles()));
         for (Row row : roster.rows()) {
             var line = new ArrayList<>(row.cells());
             while (line.size() <= grade) line.add("");
-            String total = isScaleKnown && students.containsKey(row) ? marks.total(students.get(row)) : "";
+            String total = totals.getOrDefault(row, "");
             if (!total.isEmpty()) line.set(grade, scaled(Double.parseDouble(total), outOf, row.cell(most)));
             table.add(line);
         }
         return table;
     }
 
+    /** By row, its {@link Marks#total}. None while full marks are unknown, because a student who skipped an exercise could get 100%. */
+    private Map<Row, String> worksheetTotals() {
+        if (marks.exercises().isEmpty()) {
+            notes.add("moodle.csv has no new grades, because nothing was graded.");
+            return Map.of();
+        }
+        if (!omitted.isEmpty()) {
+            noteOmitted("moodle.csv has no new grades until you grade");
+            return Map.of();
+        }
+        notes.add("moodle.csv: full marks are " + Plural.of(fullMarks(), "point") + " in " + String.join(", ", exercises) + ".");
+        noteMissingTotals(students.values());
+        var totals = new HashMap<Row, String>();
+        students.forEach((row, student) -> totals.put(row, marks.total(student)));
+        return totals;
+    }
+
+    private int fullMarks() {
+        return exercises.stream().mapToInt(marks::outOf).sum();
+    }
+
+    private void noteMissingTotals(Collection<String> exported) {
+        long waiting = exported.stream().filter(student -> marks.total(student).isEmpty()).count();
+        if (waiting > 0) {
+            notes.add("moodle.csv has no new grade for " + Plural.of(waiting, "student") + " without a total in gradebook.csv.");
+        }
+    }
+
     /**
-     * Points on a platform's own scale. @param most the platform's points for the whole; if that is no number, the points stay as they
-     * are
+     * Points on a platform's own scale, to two decimal places and never above its maximum.
+     *
+     * @param most the platform's points for the whole; if that is not a number, the points stay as they are
      */
     private static String scaled(double points, int outOf, String most) {
-        if (!NUMBER.matcher(most.strip()).matches() || outOf == 0) return Marks.text(points);
-        return Marks.text(Math.round(points * Double.parseDouble(most.strip().replace(',', '.')) / outOf * 10) / 10.0);
+        if (!NUMBER.matcher(most.strip()).matches()) return Marks.text(points);
+        var maximum = new BigDecimal(most.strip().replace(',', '.'));
+        BigDecimal grade = maximum.multiply(BigDecimal.valueOf(points)).divide(BigDecimal.valueOf(outOf), 2, RoundingMode.HALF_UP);
+        return grade.min(maximum).stripTrailingZeros().toPlainString();
     }
 
     /**
@@ -231,6 +253,8 @@ final class Platforms {
             Matcher name = NUMBERED.matcher(student);
             if (name.matches()) table.add(List.of("Participant " + name.group(2), text(name.group(1)), marks.total(student), "-"));
         }
+        noteOmitted("moodle.csv includes no points for");
+        noteMissingTotals(marks.students().stream().filter(NUMBERED.asMatchPredicate()).toList());
         notes.add("moodle.csv is made from the names of the files. Do not import it if groups handed in together: their numbers are "
                 + "not the students'. "
                 + "With --students and Moodle's grading worksheet, that is checked.");

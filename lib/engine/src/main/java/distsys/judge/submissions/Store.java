@@ -2,6 +2,7 @@ package distsys.judge.submissions;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import distsys.judge.grade.Exercises;
 import distsys.judge.grade.Scope;
 import distsys.judge.grade.Verdict;
 import java.io.IOException;
@@ -71,6 +72,20 @@ final class Store {
             return files.map(f -> f.getFileName().toString()).filter(name -> name.endsWith(".json"))
                     .collect(Collectors.toCollection(TreeSet::new));
         }
+    }
+
+    /** The exercises that have had a column in the gradebook. Results alone do not tell: an exercise may have only unreadable files. */
+    Set<String> dueExercises() {
+        return Exercises.ids().stream().filter(id -> Files.exists(dueMarker(id))).collect(Collectors.toSet());
+    }
+
+    /** Adds to {@link #dueExercises}. Each gets an empty file of its own, so that runs that share the folder need no lock. */
+    void recordAsDue(Set<String> exercises) throws IOException {
+        for (String id : exercises) whole(dueMarker(id), new byte[0]);
+    }
+
+    private Path dueMarker(String exercise) {
+        return folder.resolve(safe(exercise) + ".due");
     }
 
     /** A result that may stand: of this very work, by this library on these seeds. */
