@@ -347,6 +347,9 @@ class Redefinitions(KernelCase):
         step = "public long tick() { return ++t; } public long receive(long other) { t = Math.max(t, other); return ++t; }"
         self.cell(clock % step)
         self.assertIn("There are no questions yet", self.cell('answers("15-lamport-clock", 1)').value)
+        self.cell('questions("15-lamport-clock", Clock.class, "")')
+        self.assertEqual(self.cell('answers("15-lamport-clock", 1)').value,
+                         'There are no questions yet: run the cell questions("15-lamport-clock", …) with your name first.')
         self.cell('questions("15-lamport-clock", Clock.class, "Jane")')
         self.assertNotIn("earlier", self.cell('answers("15-lamport-clock", 1)').value)
         self.cell(clock % ("int changed; " + step))

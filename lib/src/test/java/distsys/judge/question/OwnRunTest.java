@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.algo.clock.LamportClock;
 import distsys.algo.clock.LogicalClock;
-import distsys.desk.OwnRuns;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Exercises;
 import distsys.judge.grade.LocalSubject;
@@ -103,13 +102,6 @@ class OwnRunTest {
         assertTrue(problem(CLOCK.id(), LamportClock.class, "Jane").contains("is the library's class, not yours"));
         assertEquals("There is no exercise \"15-clock\"; did you mean \"15-lock\"?", problem("15-clock", Mine.class, "Jane"));
         assertEquals("There is no run of your class yet. There is no class to grade: null was given.", problem(CLOCK.id(), null, "Jane"));
-    }
-
-    @Test @DisplayName("asks for a name before it marks any answers")
-    void nameless() {
-        OwnRuns.ask(CLOCK.id(), Mine.class, "");
-        assertEquals("There are no questions yet: run the cell questions(\"15-lamport-clock\", …) with your name first.",
-                OwnRuns.mark(CLOCK.id(), List.of("")).text());
     }
 
     private static String problem(String exercise, Class<?> answer, String name) {
