@@ -93,7 +93,7 @@ String nearestOption(int total, int clicks) {
 var clicks = click(0.1).seeds(1, 1_000).map(run -> likesIn(run));
 int total = clicks.stream().mapToInt(likes -> likes).sum();
 // nearestOption picks the answer that is closest to what we measured.
-System.out.println("%,d clicks, %,d likes. ".formatted(clicks.size(), total)
+System.out.println("%.3f likes per click. ".formatted((double) total / clicks.size())
         + reveal(question, nearestOption(total, clicks.size())));
 
 // %% [markdown]
@@ -277,10 +277,10 @@ class FilteringServer extends LikesServer {
 
 // %% [markdown]
 // The helper `outcomes` simulates 200 clicks with a given server and number of attempts. `chart` starts a chart; `subtitle`, `x` and `y`
-// label it, and `bars` adds a series.
+// label it, and `bars` adds a series, which the helper `retries` names. Every attempt after the first is a retry.
 
 // %% jupyter={"source_hidden": true}
-// Helper: the percentages of clicks that count zero times, once, and more than once
+// Helpers: the percentages of clicks that count zero times, once, and more than once; a series' name
 double[] outcomes(Supplier<LikesServer> server, int attempts, double loss) {
     var counts = cluster(1, server).loss(loss).client("Bob", bob -> {
         try { new LikesStub(bob, attempts).add("cat"); } catch (Client.TimedOut unknown) { bob.log("gives up"); }
@@ -289,15 +289,21 @@ double[] outcomes(Supplier<LikesServer> server, int attempts, double loss) {
     for (int count : counts) percent[Math.min(count, 2)] += 100.0 / counts.size();
     return percent;
 }
+String retries(int attempts) {
+    if (attempts <= 1) return "no retries";
+    return attempts == 2 ? "up to 1 retry" : "up to " + (attempts - 1) + " retries";
+}
 
 // %%
 double loss = 0.2;
+int few = 1, many = 20;                    // attempts per click
 String[] times = {"never", "once", "twice or more"};
 chart("How often is one click counted?").x("times counted").y("clicks (%)")
         .subtitle("200 clicks each; a message is lost with probability " + loss)
-        .bars("no retries", times, outcomes(LikesServer::new, 1, loss))
-        .bars("retries", times, outcomes(LikesServer::new, 20, loss))
-        .bars("retries and filter", times, outcomes(FilteringServer::new, 20, loss))
+        .bars(retries(few), times, outcomes(LikesServer::new, few, loss))
+        .bars(retries(many), times, outcomes(LikesServer::new, many, loss))
+        .bars(retries(many) + " and filter", times,
+                outcomes(FilteringServer::new, many, loss))
 
 // %% [markdown]
 // Without retries some clicks never count, and with retries some count twice. With the filter as well, each counts once. *Try it:* delete

@@ -1370,15 +1370,17 @@ class Appending extends Tester {
 String both(double[] rate) { return "%.1f → %.1f".formatted(rate[0], rate[1]); }
 
 // %%
+int few = 1, many = 16;                              // clients
 double[] rates(Supplier<FileClient> client) {
-    return new double[] {throughput(1, client), throughput(16, client)};
+    return new double[] {throughput(few, client), throughput(many, client)};
 }
 double[] reads = rates(Reading::new), writes = rates(Writing::new),
         appends = rates(Appending::new);
-comparison("Figure 3: total MB/s with one client → with many")
+comparison("Total MB/s with 1 → 16 clients (figure 3), and with %d → %d (ours)"
+        .formatted(few, many))
         .row("reads", "10 → 94", both(reads), "our server reads 4 MB before it sends")
-        .row("writes", "6.3 → 35", both(writes), "the first is fitted")
-        .row("appends", "6.0 → 4.8", both(appends), "the first is fitted")
+        .row("writes", "6.3 → 35", both(writes), "fitted for one client")
+        .row("appends", "6.0 → 4.8", both(appends), "fitted for one client")
 
 // %% [markdown]
 // Our sixteen writers and appenders are faster than the paper's. Our network is kinder: all clients are equally fast, and data that cannot
