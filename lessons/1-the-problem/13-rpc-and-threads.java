@@ -83,18 +83,17 @@ predict(question, "", "1,000", "about 1,010", "about 1,110", "about 1,230")
 
 // %% jupyter={"source_hidden": true}
 // Helper: the option that is nearest to the likes per thousand clicks
-String nearestOption(int total, int clicks) {
-    int likes = 1_000 * total / clicks;
+String nearestOption(long likes) {
     return Stream.of("1,000", "about 1,010", "about 1,110", "about 1,230")
-            .min(Comparator.comparingInt(option -> Math.abs(Integer.parseInt(option.replaceAll("\\D", "")) - likes))).orElseThrow();
+            .min(Comparator.comparingLong(option -> Math.abs(Integer.parseInt(option.replaceAll("\\D", "")) - likes))).orElseThrow();
 }
 
 // %%
 var clicks = click(0.1).seeds(1, 1_000).map(run -> likesIn(run));
-int total = clicks.stream().mapToInt(likes -> likes).sum();
+long perThousand = 1_000 * clicks.stream().mapToLong(n -> n).sum() / clicks.size();
 // nearestOption picks the answer that is closest to what we measured.
-System.out.println("%.3f likes per click. ".formatted((double) total / clicks.size())
-        + reveal(question, nearestOption(total, clicks.size())));
+System.out.println("%,d likes per 1,000 clicks. ".formatted(perThousand)
+        + reveal(question, nearestOption(perThousand)));
 
 // %% [markdown]
 // A lost request adds no like: it only costs time. But each time the server counts a like, its response is lost with probability 0.1, and
@@ -109,7 +108,7 @@ System.out.println("%.3f likes per click. ".formatted((double) total / clicks.si
     long response = calm.events().stream().filter(e -> e.kind() == Kind.SEND && e.type().equals("Done")).findFirst().get().seq();
     assert likesIn(calm) == 1 && likesIn(calm.duplicating(request, ms(5))) == 2 : "a duplicate";
     assert likesIn(calm.delaying(request, ms(40))) == 2 && likesIn(calm.delaying(response, ms(40))) == 2 : "a delay";
-    assert Math.abs(total - 1_111) < 30 && nearestOption(total, 1_000).equals("about 1,110") : total;
+    assert Math.abs(perThousand - 1_111) < 30 && nearestOption(perThousand).equals("about 1,110") : perThousand;
 }
 
 // %% [markdown]
@@ -277,10 +276,10 @@ class FilteringServer extends LikesServer {
 
 // %% [markdown]
 // The helper `outcomes` simulates 200 clicks with a given server and number of attempts. `chart` starts a chart; `subtitle`, `x` and `y`
-// label it, and `bars` adds a series, which the helper `retries` names. Every attempt after the first is a retry.
+// label it, and `bars` adds a series.
 
 // %% jupyter={"source_hidden": true}
-// Helpers: the percentages of clicks that count zero times, once, and more than once; a series' name
+// Helper: the percentages of clicks that count zero times, once, and more than once
 double[] outcomes(Supplier<LikesServer> server, int attempts, double loss) {
     var counts = cluster(1, server).loss(loss).client("Bob", bob -> {
         try { new LikesStub(bob, attempts).add("cat"); } catch (Client.TimedOut unknown) { bob.log("gives up"); }
@@ -289,24 +288,19 @@ double[] outcomes(Supplier<LikesServer> server, int attempts, double loss) {
     for (int count : counts) percent[Math.min(count, 2)] += 100.0 / counts.size();
     return percent;
 }
-String retries(int attempts) {
-    if (attempts <= 1) return "no retries";
-    return attempts == 2 ? "up to 1 retry" : "up to " + (attempts - 1) + " retries";
-}
 
 // %%
 double loss = 0.2;
-int few = 1, many = 20;                    // attempts per click
+int few = 1, many = 20;
 String[] times = {"never", "once", "twice or more"};
 chart("How often is one click counted?").x("times counted").y("clicks (%)")
         .subtitle("200 clicks each; a message is lost with probability " + loss)
-        .bars(retries(few), times, outcomes(LikesServer::new, few, loss))
-        .bars(retries(many), times, outcomes(LikesServer::new, many, loss))
-        .bars(retries(many) + " and filter", times,
-                outcomes(FilteringServer::new, many, loss))
+        .bars("max. attempts: " + few, times, outcomes(LikesServer::new, few, loss))
+        .bars("max. attempts: " + many, times, outcomes(LikesServer::new, many, loss))
+        .bars(many + ", with filter", times, outcomes(FilteringServer::new, many, loss))
 
 // %% [markdown]
-// Without retries some clicks never count, and with retries some count twice. With the filter as well, each counts once. *Try it:* delete
+// With one attempt some clicks never count, and with retries some count twice. With the filter as well, each counts once. *Try it:* delete
 // rule 2, and the duplicates return.
 //
 // Why does it work? All copies of a request have the same key. The server handles one request at a time, so the first copy to arrive runs
