@@ -22,7 +22,9 @@ public record Machine(int cores, double speed, int disks, Duration seek, double 
         if (cores < 1 || disks < 1) {
             throw new IllegalArgumentException("a machine has at least one core and one disk, not " + cores + " and " + disks);
         }
-        if (seek.isNegative()) throw new IllegalArgumentException("a disk's seek time cannot be negative");
+        if (seek.isNegative()) {
+            throw new IllegalArgumentException("a disk's seek time cannot be negative, but was " + seek.toNanos() / 1e6 + " ms");
+        }
         if (!(speed > 0) || !(diskRate > 0) || !(card >= 0)) {
             throw new IllegalArgumentException("speeds and rates must be positive (a card's rate may be 0, for no limit), but were "
                     + speed + ", " + diskRate + ", " + card);

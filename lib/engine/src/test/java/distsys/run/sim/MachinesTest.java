@@ -6,6 +6,7 @@ import static distsys.Lab.explore;
 import static distsys.Lab.micros;
 import static distsys.Lab.ms;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.Depth;
@@ -160,6 +161,12 @@ class MachinesTest {
         assertEquals(List.of(1_010L, 4_040L, 7_010L, 9_010L), ends(cluster(1, Reader::new).fault(slow).run()));
         assertEquals(List.of(500L, 500L), ends(cluster(1, Reader::new).crash(0, ms(500)).run()), "a crash ends all work");
         assertEquals(List.of(), cluster(1, Reader::new).crash(0, ms(500)).run().node(0).done);
+    }
+
+    @Test @DisplayName("refuses a negative seek time, and names it as the cause")
+    void negativeSeek() {
+        var refusal = assertThrows(IllegalArgumentException.class, () -> Machine.PLAIN.withDisks(1, Duration.ofMillis(-5), Work.RATE));
+        assertEquals("a disk's seek time cannot be negative, but was -5.0 ms", refusal.getMessage());
     }
 
     private static List<Long> ends(Run<?> run) {
