@@ -48,6 +48,15 @@ class Learner(CommandTest):
         self.assertIn("Other routes: main", self.course("progress", "--route", "crash").stdout)
         self.assertIn("00-first-cell (1 of 1 points", self.course("progress", "--forget", "00").stdout)
 
+    @slow
+    def test_a_due_exercise_without_marks_is_reported(self):
+        self.write("class/ann/15-lock/15-lock.ipynb", "")
+        self.course("grade", "class", code=1)
+        said = self.course("grade", "class", "--exercise", "00-first-cell", code=1).stderr
+        self.assertIn("no one has handed in 00-first-cell", said)
+        self.assertIn("15-lock was due in an earlier run and has no marks", said)
+
+    @slow
     def test_a_late_penalty_without_a_deadline_gets_a_warning(self):
         self.write("class/ann/00-first-cell.ipynb", "")
         self.assertIn("no effect without --due", self.course("grade", "class", "--late", "10", code=1).stderr)

@@ -341,7 +341,7 @@ class Redefinitions(KernelCase):
         self.assertEqual((again.value, again.err), ("4", ""))
 
     @slow
-    def test_answers_are_about_the_class_as_it_is(self) -> None:
+    def test_answers_need_a_name_and_are_about_the_class_as_it_is(self) -> None:
         self.cell("import distsys.algo.clock.*;")
         clock = "class Clock implements LogicalClock { long t; %s }"
         step = "public long tick() { return ++t; } public long receive(long other) { t = Math.max(t, other); return ++t; }"

@@ -205,8 +205,8 @@ class ClassOfPlatformsTest {
         String before = Files.readString(table);
         assertTrue(before.endsWith("\nann,1,not graded,\nbob,not graded,not graded,\n"), before);
 
-        // As an older release left it, with no record but the table, which a spreadsheet has saved since.
-        for (String id : List.of(EXERCISE, "15-lock")) Files.delete(table.resolveSibling("results/" + id + ".due"));
+        // An older release recorded the column only in the table, which a spreadsheet has saved since.
+        Files.delete(table.resolveSibling("results/15-lock.due"));
         Files.writeString(table, before.replace(',', ';'), StandardCharsets.UTF_16LE);
         GradeFolder.grade(GradeOrder.of(folder.toString(), "--exercise", EXERCISE));
         assertEquals(before, Files.readString(table));
@@ -232,9 +232,17 @@ class ClassOfPlatformsTest {
         String marks = Files.readString(place.resolve("due-graded/gradebook.csv"));
         assertTrue(marks.endsWith(EXERCISE + ",total\nann,1,1\nbob,not graded,\n"), marks);
 
-        // Ann's scan may hold the answer that scores 0 here. An exercise that no one has handed in gets no column.
+        // Ann's scan may hold the answer that scores 0 here. Either scan may also answer the exercise that has no other file.
         GradeFolder.grade(GradeOrder.of(folder.toString(), "--exercise", "15-lamport-clock", "--exercise", "15-vector-clock"));
         marks = Files.readString(place.resolve("due-graded/gradebook.csv"));
-        assertTrue(marks.contains(",15-lamport-clock,total\nann,1,not graded,\n"), marks);
+        assertTrue(marks.contains(",15-lamport-clock,15-vector-clock,total\nann,1,not graded,not graded,\n"), marks);
+        GradeFolder.grade(GradeOrder.of(folder.toString(), "--exercise", EXERCISE));
+        assertEquals(marks, Files.readString(place.resolve("due-graded/gradebook.csv")));
+
+        // Without the scans, it is clear that no one has handed it in.
+        for (String path : List.of("ann/homework.pdf", "bob/homework.pdf", "bob")) Files.delete(folder.resolve(path));
+        GradeFolder.grade(GradeOrder.of(folder.toString(), "--exercise", "15-vector-clock"));
+        marks = Files.readString(place.resolve("due-graded/gradebook.csv"));
+        assertTrue(marks.contains(",15-lamport-clock,total\nann,1,0,1\n"), marks);
     }
 }

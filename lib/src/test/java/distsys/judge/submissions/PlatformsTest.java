@@ -134,7 +134,7 @@ class PlatformsTest {
         assertTrue(platforms.notes().contains("moodle.csv has no new grade for 1 student without a total in gradebook.csv."));
     }
 
-    @Test @DisplayName("Moodle: blank grades get a note without a worksheet, too")
+    @Test @DisplayName("Moodle: a note explains blank grades, even without a worksheet")
     void heldBackWithoutWorksheet() {
         unread = Map.of("Jane_11", Set.of(VOTE));
         Platforms platforms = with("Jane_11", CLOCK, true).with("Bob_12", CLOCK, true).platforms("");

@@ -43,7 +43,8 @@ public final class GradeFolder {
     private final GradeOrder order;
     private final Store store;
     private final HandIns handIns;
-    private final Set<String> earlierExercises;
+    /** The exercises that this run names, or that an earlier one named or gave a column. */
+    private final Set<String> dueExercises;
     private final Deadlines deadlines;
     private final Found.Sender sender;
     /** Who is in the class and has handed in nothing, and who has and is not; both empty if nobody said who is in the class. */
@@ -62,9 +63,10 @@ public final class GradeFolder {
         store = new Store(order.out().resolve("results"));
         Inbox inbox = Inbox.read(order.folder(), order.layout());
         handIns = new HandIns(inbox, order.exercises());
-        Set<String> recorded = store.dueExercises();
-        // The store has no record if an older release wrote it, or if it was deleted to have everything graded again.
-        earlierExercises = recorded.isEmpty() ? Gradebook.exercisesIn(order.out()) : recorded;
+        dueExercises = new TreeSet<>(order.exercises());
+        dueExercises.addAll(store.dueExercises());
+        // Older releases recorded them only as columns, and results/ may have been deleted.
+        dueExercises.addAll(Gradebook.exercisesIn(order.out()));
         sender = inbox.sender();
         Roster roster = order.roster();
         absent = roster == null ? List.of() : roster.absent(handIns.students());
@@ -110,6 +112,7 @@ public final class GradeFolder {
         if (!walled) say("grade: " + Walls.MISSING);
         handIns.ungraded().forEach((place, why) -> say("grade: not graded: " + place + ": " + why));
         for (String student : strangers) say("grade: not in the list of students: " + student);
+        store.recordAsDue(dueExercises);
         store.recordAsDue(marks(look(false)).exercises());
         List<Task> asked = handIns.tasks().stream().filter(handIns::isAsked).toList();
         List<Task> own = IntStream.range(0, asked.size()).filter(order.share()::has).mapToObj(asked::get).toList();
@@ -133,12 +136,24 @@ public final class GradeFolder {
                 if (g.result() != null && handIns.isAsked(g.task())) System.out.println(JSON.writeValueAsString(g.result().row()));
             }
         }
+        reportUnmarked(marks(all));
         for (String note : notes) say("grade: " + note);
         if (!ended().isEmpty()) say("grade: " + Plural.of(ended().size(), "submission") + " had to be ended; class.html says which and why");
         long missing = handIns.ungraded().values().stream().filter(why -> !why.equals(HandIns.WRITTEN)).count();
         System.err.println("grade: " + (missing == 0 ? "" : Plural.of(missing, "file") + " could not be graded; ") + "open "
                 + order.out().resolve("class.html") + " for the class, " + order.out().resolve("gradebook.csv") + " for the marks");
         return all;
+    }
+
+    /** A due exercise without marks either lowers the full marks or holds back totals, and neither should come as a surprise. */
+    private void reportUnmarked(Marks marks) {
+        for (String id : dueExercises) {
+            if (!marks.exercises().contains(id)) {
+                say("grade: no one has handed in " + id + ", so it has no column and does not count toward full marks.");
+            } else if (marks.outOf(id) == 0 && !order.exercises().contains(id)) {
+                say("grade: " + id + " was due in an earlier run and has no marks. If it is no longer due, use a new --out folder.");
+            }
+        }
     }
 
     private synchronized void tell(Task task, Result result, int all) throws IOException {
@@ -210,7 +225,7 @@ public final class GradeFolder {
      */
     private List<Graded> look(boolean again) throws IOException {
         var all = new ArrayList<Graded>();
-        var listed = new HashSet<>(earlierExercises);
+        var listed = new HashSet<>(dueExercises);
         for (Task task : handIns.tasks()) {
             boolean isAsked = handIns.isAsked(task);
             Result result = results.get(task);
@@ -228,7 +243,7 @@ public final class GradeFolder {
     }
 
     private Marks marks(List<Graded> all) {
-        return new Marks(all, handIns.missing(all.stream().map(Graded::task).toList(), earlierExercises), absent, deadlines);
+        return new Marks(all, handIns.missing(all.stream().map(Graded::task).toList(), dueExercises), absent, deadlines);
     }
 
     private Gradebook book(Marks marks) {

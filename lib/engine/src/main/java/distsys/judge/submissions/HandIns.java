@@ -106,17 +106,15 @@ final class HandIns {
      * By student, the exercises that such files are or may be for; points from another file count all the same.
      * A file that names no exercise may be for any that is due, and must not count as 0 in a total.
      *
-     * @param listed  the tasks in the gradebook, whose exercises are due
-     * @param earlier the exercises that already have a column; one whose files are all unreadable has no task to keep it there
+     * @param listed the tasks in the gradebook, whose exercises are due
+     * @param due    further exercises that are due; one whose files are all unreadable has no task
      */
-    Map<String, Set<String>> missing(List<Task> listed, Set<String> earlier) {
-        Set<String> due = listed.stream().map(task -> task.exercise().id()).collect(Collectors.toSet());
+    Map<String, Set<String>> missing(List<Task> listed, Set<String> due) {
+        var columns = new HashSet<>(due);
+        listed.forEach(task -> columns.add(task.exercise().id()));
         var all = new TreeMap<String, Set<String>>();
         missing.forEach((student, ids) -> all.put(student, new TreeSet<>(ids)));
-        if (!asked.isEmpty()) {
-            all.values().forEach(ids -> ids.removeIf(id -> !due.contains(id) && !asked.contains(id) && !earlier.contains(id)));
-        }
-        var columns = new HashSet<>(due);
+        if (!asked.isEmpty()) all.values().forEach(ids -> ids.retainAll(columns));
         all.values().forEach(columns::addAll);
         for (String student : unsure) all.get(student).addAll(columns);
         return all;

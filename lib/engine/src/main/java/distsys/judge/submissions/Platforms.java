@@ -203,7 +203,7 @@ final class Platforms {
         return table;
     }
 
-    /** By row, its {@link Marks#total}. None while full marks are unknown, because a student who skipped an exercise could get 100%. */
+    /** Each row's total. Empty while full marks are unknown, because a student who skipped an exercise could get 100%. */
     private Map<Row, String> worksheetTotals() {
         if (marks.exercises().isEmpty()) {
             notes.add("moodle.csv has no new grades, because nothing was graded.");

@@ -74,7 +74,7 @@ final class Store {
         }
     }
 
-    /** The exercises that have had a column in the gradebook. Results alone do not tell: an exercise may have only unreadable files. */
+    /** The exercises that any run has recorded as due. The results alone are not enough: an exercise may have only unreadable files. */
     Set<String> dueExercises() {
         return Exercises.ids().stream().filter(id -> Files.exists(dueMarker(id))).collect(Collectors.toSet());
     }
