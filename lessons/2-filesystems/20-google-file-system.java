@@ -1234,7 +1234,8 @@ hdfs.where("/f")
 // %% [markdown]
 // **A datanode dies.** A server fails here too: we kill n2 without warning. The right-hand column of the output is the namenode's
 // own log. Look for *lost heartbeat*, and for what the namenode then asks the other datanodes to do. By default, HDFS waits ten and a half
-// minutes before it declares a datanode dead; here we set this timeout to 11 s.
+// minutes before it declares a datanode dead; here we set this timeout to 11 s. The namenode checks only every few seconds, so it may
+// take a little longer to notice.
 
 // %% tags=["live"] sample="20-datanode-dies"
 real.kill("n2").run(seconds(16))
@@ -1383,7 +1384,7 @@ comparison("Total MB/s with 1 → 16 clients (figure 3), and with %d → %d (our
         .row("appends", "6.0 → 4.8", both(appends), "fitted for one client")
 
 // %% [markdown]
-// Our sixteen writers and appenders are faster than the paper's. Our network is kinder: all clients are equally fast, and data that cannot
+// In all three rows, our sixteen clients beat those in the paper. Our network is kinder: all clients are equally fast, and data that cannot
 // be sent yet waits in a queue instead of being lost.
 
 // %% tags=["check"]
@@ -1393,7 +1394,7 @@ class Pipelined extends FileClient {
     @Override protected void next() { write("file", number, new Data("r" + number++, 1)); }
 }
 {
-    assert reads[0] > 8 && reads[0] < 12.5 && reads[1] > 80 && reads[1] < 125 : both(reads);
+    assert reads[0] > 8 && reads[0] < 12.5 && reads[1] > 94 && reads[1] < 125 : both(reads);
     assert writes[0] > 5.5 && writes[0] < 7 && writes[1] > 35 && writes[1] < 200 / 3.0 : both(writes);
     assert appends[0] > 5.5 && appends[0] < 7 && appends[1] > 8 && appends[1] < 12 : both(appends);
     assert Math.abs(throughput(1, Pipelined::new) - 11) < 0.7 : throughput(1, Pipelined::new);
