@@ -51,10 +51,11 @@ class Learner(CommandTest):
     @slow
     def test_a_due_exercise_without_marks_is_reported(self):
         self.write("class/ann/15-lock/15-lock.ipynb", "")
-        self.course("grade", "class", code=1)
-        said = self.course("grade", "class", "--exercise", "00-first-cell", code=1).stderr
-        self.assertIn("no one has handed in 00-first-cell", said)
-        self.assertIn("15-lock was due in an earlier run and has no marks", said)
+        said = self.course("grade", "class", "--exercise", "00-first-cell", "--exercise", "15-lock", code=1).stderr
+        self.assertRegex(said, r"15-lock has no marks: repair or remove .* again\.\n")
+        said = self.course("grade", "class", "--exercise", "44-vote", code=1).stderr
+        self.assertIn("no answer to 00-first-cell was found", said)
+        self.assertRegex(said, "15-lock has no marks: .* use a new --out folder")
 
     @slow
     def test_a_late_penalty_without_a_deadline_gets_a_warning(self):

@@ -119,7 +119,7 @@ class PlatformsTest {
             Platforms platforms = platforms(roster);
             var export = platforms.tables(Sender.CANVAS).entrySet().iterator().next();
             assertFalse(export.getValue().contains(VOTE), export::getValue);
-            String effect = roster.equals(moodle) ? " has no new grades until you grade " : " leaves out ";
+            String effect = roster.equals(moodle) ? " has no new grades, because full marks depend on " : " leaves out ";
             assertEquals(List.of(export.getKey() + effect + "44-vote, for which no one has a mark yet."),
                     platforms.notes().stream().filter(note -> note.contains(VOTE)).toList());
         }

@@ -43,7 +43,7 @@ public final class GradeFolder {
     private final GradeOrder order;
     private final Store store;
     private final HandIns handIns;
-    /** The exercises that this run names, or that an earlier one named or gave a column. */
+    /** The exercises that this run or an earlier one has named, or given a column. */
     private final Set<String> dueExercises;
     private final Deadlines deadlines;
     private final Found.Sender sender;
@@ -112,8 +112,8 @@ public final class GradeFolder {
         if (!walled) say("grade: " + Walls.MISSING);
         handIns.ungraded().forEach((place, why) -> say("grade: not graded: " + place + ": " + why));
         for (String student : strangers) say("grade: not in the list of students: " + student);
+        dueExercises.addAll(marks(look(false)).exercises());
         store.recordAsDue(dueExercises);
-        store.recordAsDue(marks(look(false)).exercises());
         List<Task> asked = handIns.tasks().stream().filter(handIns::isAsked).toList();
         List<Task> own = IntStream.range(0, asked.size()).filter(order.share()::has).mapToObj(asked::get).toList();
         try (var clock = Executors.newSingleThreadScheduledExecutor(); var pool = Executors.newFixedThreadPool(order.parallel())) {
@@ -149,9 +149,12 @@ public final class GradeFolder {
     private void reportUnmarked(Marks marks) {
         for (String id : dueExercises) {
             if (!marks.exercises().contains(id)) {
-                say("grade: no one has handed in " + id + ", so it has no column and does not count toward full marks.");
-            } else if (marks.outOf(id) == 0 && !order.exercises().contains(id)) {
-                say("grade: " + id + " was due in an earlier run and has no marks. If it is no longer due, use a new --out folder.");
+                say("grade: no answer to " + id + " was found, so it has no column and is not part of any total.");
+            } else if (marks.outOf(id) == 0) {
+                boolean isAwaited = marks.forExercise(id).values().stream().anyMatch(mark -> mark.state().equals(Marks.AWAITED));
+                say("grade: " + id + " has no marks: " + (isAwaited ? "its files have yet to be graded."
+                        : "repair or remove the files listed as not graded, then grade it again.")
+                        + (handIns.isAsked(id) ? "" : " If it is no longer due, use a new --out folder instead."));
             }
         }
     }

@@ -94,7 +94,11 @@ final class HandIns {
 
     /** Whether this one is to be graded now; marks of the others stay as they are. */
     boolean isAsked(Task task) {
-        return asked.isEmpty() || asked.contains(task.exercise().id());
+        return isAsked(task.exercise().id());
+    }
+
+    boolean isAsked(String exercise) {
+        return asked.isEmpty() || asked.contains(exercise);
     }
 
     /** What was found and has no mark, by its place, and why. */

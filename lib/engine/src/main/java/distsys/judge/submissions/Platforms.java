@@ -210,7 +210,7 @@ final class Platforms {
             return Map.of();
         }
         if (!omitted.isEmpty()) {
-            noteOmitted("moodle.csv has no new grades until you grade");
+            noteOmitted("moodle.csv has no new grades, because full marks depend on");
             return Map.of();
         }
         notes.add("moodle.csv: full marks are " + Plural.of(fullMarks(), "point") + " in " + String.join(", ", exercises) + ".");
