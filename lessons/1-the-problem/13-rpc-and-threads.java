@@ -83,20 +83,20 @@ predict(question, "", "1,000", "about 1,010", "about 1,110", "about 1,230")
 
 // %% jupyter={"source_hidden": true}
 // Helpers: the likes per thousand clicks, and the option that is nearest to that
-long perThousand(List<Integer> likesPerClick) {
-    return 1_000 * likesPerClick.stream().mapToLong(likes -> likes).sum() / likesPerClick.size();
-}
-String nearestOption(long likes) {
+int perThousand(int total, int clicks) { return 1_000 * total / clicks; }
+String nearestOption(int total, int clicks) {
+    int likes = perThousand(total, clicks);
     return Stream.of("1,000", "about 1,010", "about 1,110", "about 1,230")
-            .min(Comparator.comparingLong(option -> Math.abs(Integer.parseInt(option.replaceAll("\\D", "")) - likes))).orElseThrow();
+            .min(Comparator.comparingInt(option -> Math.abs(Integer.parseInt(option.replaceAll("\\D", "")) - likes))).orElseThrow();
 }
 
 // %%
 var clicks = click(0.1).seeds(1, 1_000).map(run -> likesIn(run));
-long total = perThousand(clicks);
+int total = clicks.stream().mapToInt(likes -> likes).sum();
 // nearestOption picks the answer that is closest to what we measured.
-System.out.println("We measured %,d likes per 1,000 clicks. ".formatted(total)
-        + reveal(question, nearestOption(total)));
+System.out.println("We measured %,d likes per 1,000 clicks. "
+        .formatted(perThousand(total, clicks.size()))
+        + reveal(question, nearestOption(total, clicks.size())));
 
 // %% [markdown]
 // A lost request adds no like: it only costs time. But each time the server counts a like, its response is lost with probability 0.1, and
@@ -111,7 +111,7 @@ System.out.println("We measured %,d likes per 1,000 clicks. ".formatted(total)
     long response = calm.events().stream().filter(e -> e.kind() == Kind.SEND && e.type().equals("Done")).findFirst().get().seq();
     assert likesIn(calm) == 1 && likesIn(calm.duplicating(request, ms(5))) == 2 : "a duplicate";
     assert likesIn(calm.delaying(request, ms(40))) == 2 && likesIn(calm.delaying(response, ms(40))) == 2 : "a delay";
-    assert Math.abs(total - 1_111) < 30 && nearestOption(total).equals("about 1,110") : total;
+    assert Math.abs(total - 1_111) < 30 && nearestOption(total, 1_000).equals("about 1,110") : total;
 }
 
 // %% [markdown]
@@ -199,8 +199,8 @@ class LikesStub {
 // Why check the response's number? Because `network.call` returns the server's next message, whichever request it answers. Let Bob like the
 // cat and then count the dog's likes, on a network so slow that his stub retries. `ruleSwitch(1, …)` runs an experiment without the line
 // marked `RULE 1`, and with it. `check` judges both runs, and `show` chooses their picture. Our helper `lastLog` returns the last line that
-// was logged, and `calls` draws the run without its timer events; "#1 = 2" is a response to request 1 with the result 2.
-// Below the picture, a number in parentheses identifies an event, not a request.
+// was logged, and `calls` draws the run without its timers, so it shows fewer events than the run has. "#1 = 2" is a response to request 1
+// with the result 2. Below the picture, a number in parentheses identifies an event, not a request.
 
 // %% jupyter={"source_hidden": true}
 // Helpers: the last line of a run's log, and a diagram of its calls

@@ -1334,7 +1334,7 @@ real.stop();
 // - Let `MiniClient` forget its cached locations after 30 seconds. What does Bob read in "Three failures"? Does that rule out stale
 //   reads?
 // - Run the appendix with `MyPrimary` as the chunkserver: `with(16, MyPrimary::new)` in `throughput`. Are appends as fast as before?
-//   That method is in a collapsed cell under "How fast is it?", above. To see it, choose **View → Expand All Code** in a
+//   `throughput` is in a collapsed cell under "How fast is it?", above. To see it, choose **View → Expand All Code** in a
 //   notebook, or turn on **Show collapsed cells** on the site.
 // - Let a chunkserver pass on every packet immediately: `super(1)` in `Tester`. What is the throughput with one writer, and with sixteen?
 // - According to the paper, Google's applications append to many files at the same time. In `Appending`, name the file
@@ -1385,7 +1385,7 @@ comparison("Total MB/s with 1 → 16 clients (figure 3), and with %d → %d (our
 
 // %% [markdown]
 // In all three rows, our sixteen clients beat those in the paper. Our network is kinder: all clients are equally fast, and data that cannot
-// be sent yet waits in a queue instead of being lost.
+// yet be sent waits in a queue instead of being lost.
 
 // %% tags=["check"]
 class Pipelined extends FileClient {
