@@ -52,7 +52,7 @@ class Learner(CommandTest):
     def test_a_due_exercise_without_marks_is_reported(self):
         self.write("class/ann/15-lock/15-lock.ipynb", "")
         said = self.course("grade", "class", "--exercise", "00-first-cell", "--exercise", "15-lock", code=1).stderr
-        self.assertRegex(said, r"15-lock has no marks: repair or remove .* again\.\n")
+        self.assertRegex(said, r"15-lock has no marks: replace the answers .* again\.\n")
         said = self.course("grade", "class", "--exercise", "44-vote", code=1).stderr
         self.assertIn("no answer to 00-first-cell was found", said)
         self.assertRegex(said, "15-lock has no marks: .* use a new --out folder")

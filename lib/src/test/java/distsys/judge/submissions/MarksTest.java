@@ -60,6 +60,19 @@ class MarksTest {
                 new Platforms(marks, null).tables(Found.Sender.CANVAS).get("canvas.csv").lines().toList());
     }
 
+    @Test @DisplayName("blame the files for an exercise without marks only if none could be read")
+    void remedy() {
+        Task task = graded("ann", LOCK, 0, 0).task();
+        Map<String, List<Graded>> cases = Map.of(
+                "replace the answers", List.of(),
+                "--exercise 15-lock", List.of(new Graded(task, null)),
+                "the grader failed", List.of(new Graded(task, Result.fault("", task, new IllegalStateException()))));
+        cases.forEach((expected, graded) -> {
+            String remedy = new Marks(graded, Map.of("bob", Set.of(LOCK)), List.of(), Deadlines.NONE).remedy(LOCK);
+            assertTrue(remedy.contains(expected), remedy);
+        });
+    }
+
     @Test @DisplayName("illustrate the most frequent failure with the report that has the fewest others")
     void typicalReport(@TempDir Path out) throws Exception {
         var store = new Store(out.resolve("results"));

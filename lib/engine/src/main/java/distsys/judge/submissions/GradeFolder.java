@@ -151,10 +151,8 @@ public final class GradeFolder {
             if (!marks.exercises().contains(id)) {
                 say("grade: no answer to " + id + " was found, so it has no column and is not part of any total.");
             } else if (marks.outOf(id) == 0) {
-                boolean isAwaited = marks.forExercise(id).values().stream().anyMatch(mark -> mark.state().equals(Marks.AWAITED));
-                say("grade: " + id + " has no marks: " + (isAwaited ? "its files have yet to be graded."
-                        : "repair or remove the files listed as not graded, then grade it again.")
-                        + (handIns.isAsked(id) ? "" : " If it is no longer due, use a new --out folder instead."));
+                say("grade: " + id + " has no marks: " + marks.remedy(id)
+                        + (handIns.isAsked(id) ? "" : " If it is no longer due, use a new --out folder."));
             }
         }
     }

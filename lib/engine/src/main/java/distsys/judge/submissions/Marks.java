@@ -147,6 +147,14 @@ final class Marks {
                 .mapToInt(m -> m.result().outOf()).max().orElse(0);
     }
 
+    /** What an instructor can do about an exercise that has a column but no marks. */
+    String remedy(String exercise) {
+        List<String> states = forExercise(exercise).values().stream().map(Mark::state).toList();
+        if (states.contains(AWAITED)) return "its files have yet to be graded, with --exercise " + exercise + " or by another --share run.";
+        if (states.contains(FAULT)) return "the grader failed; see class.html.";
+        return "replace the answers that could not be read, remove stray files and empty folders, and grade it again.";
+    }
+
     static String text(double points) {
         return points == Math.rint(points) ? Long.toString(Math.round(points)) : String.format(Locale.ROOT, "%.1f", points);
     }

@@ -213,7 +213,8 @@ final class Platforms {
             noteOmitted("moodle.csv has no new grades, because full marks depend on");
             return Map.of();
         }
-        notes.add("moodle.csv: full marks are " + Plural.of(fullMarks(), "point") + " in " + String.join(", ", exercises) + ".");
+        notes.add("moodle.csv: full marks are " + Plural.of(fullMarks(), "point") + " in " + String.join(", ", exercises)
+                + ". If more exercises are due, name each with --exercise.");
         noteMissingTotals(students.values());
         var totals = new HashMap<Row, String>();
         students.forEach((row, student) -> totals.put(row, marks.total(student)));
