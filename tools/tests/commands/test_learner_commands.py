@@ -57,7 +57,6 @@ class Learner(CommandTest):
         self.assertIn("no answer to 00-first-cell was found", said)
         self.assertRegex(said, "15-lock has no marks: .* use a new --out folder")
 
-    @slow
     def test_a_late_penalty_without_a_deadline_gets_a_warning(self):
         self.write("class/ann/00-first-cell.ipynb", "")
         self.assertIn("no effect without --due", self.course("grade", "class", "--late", "10", code=1).stderr)

@@ -152,7 +152,7 @@ final class Marks {
         List<String> states = forExercise(exercise).values().stream().map(Mark::state).toList();
         if (states.contains(AWAITED)) return "its files have yet to be graded, with --exercise " + exercise + " or by another --share run.";
         if (states.contains(FAULT)) return "the grader failed; see class.html.";
-        return "replace the answers that could not be read, remove stray files and empty folders, and grade it again.";
+        return "replace the answers that could not be read, remove stray files and empty folders, then grade the exercise again.";
     }
 
     static String text(double points) {
