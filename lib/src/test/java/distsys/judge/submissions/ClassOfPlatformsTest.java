@@ -205,11 +205,13 @@ class ClassOfPlatformsTest {
         String before = Files.readString(table);
         assertTrue(before.endsWith("\nann,1,not graded,\nbob,not graded,not graded,\n"), before);
 
-        // An older release recorded the column only in the table, which a spreadsheet has saved since.
-        Files.delete(table.resolveSibling("results/15-lock.due"));
-        Files.writeString(table, before.replace(',', ';'), StandardCharsets.UTF_16LE);
-        GradeFolder.grade(GradeOrder.of(folder.toString(), "--exercise", EXERCISE));
-        assertEquals(before, Files.readString(table));
+        // An older release recorded the column only in the table, which a spreadsheet may have saved since.
+        for (byte[] saved : List.of(Files.readAllBytes(table), before.replace(',', ';').getBytes(StandardCharsets.UTF_16LE))) {
+            Files.delete(table.resolveSibling("results/15-lock.due"));
+            Files.write(table, saved);
+            GradeFolder.grade(GradeOrder.of(folder.toString(), "--exercise", EXERCISE));
+            assertEquals(before, Files.readString(table));
+        }
 
         Files.writeString(table, "");
         GradeFolder.grade(GradeOrder.of(folder.toString(), "--exercise", EXERCISE));
