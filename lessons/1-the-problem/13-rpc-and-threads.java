@@ -488,7 +488,7 @@ syncing
 //
 // <details><summary>What a sync costs</summary>
 //
-// A real sync takes roughly 0.1 to 10 ms, so busy servers let several requests wait for the same one.
+// A real sync takes roughly 0.1 to 10 ms, so busy servers batch several requests into one sync.
 // </details>
 //
 // The likes and the table go to disk in *one* atomic write. Try two writes in this optional puzzle.
@@ -560,7 +560,7 @@ distsys.levels.Levels.named("extra-safe")
 //
 // ## The next problem
 //
-// Our client retries until the server responds. If the server is dead, the client should turn to another one; if it is only slow, both
+// Our client retries until the server responds. If the server is dead, the client should try another server; if it is only slow, both
 // servers might then do the work. What can we do if dead and slow look alike? That is the question of [lesson 14](14-failure-modes.ipynb).
 
 // %% tags=["check"]
