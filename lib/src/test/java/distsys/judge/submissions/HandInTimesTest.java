@@ -157,6 +157,33 @@ class HandInTimesTest extends QuickWeek {
         assertHas(marks().getFirst(), "Ada Amsel,10,not graded,");
     }
 
+    @Test void soDoesAPdfThatIsReplacedUnderTheSameName() throws Exception {
+        write("in/" + ADA + "a.ipynb", answer(CLOCK, 10));
+        write("in/" + ADA + "15-reading.pdf", "%PDF one");
+        gradeWithWorksheetOf(18, "--due", "2026-12-18T18:00");
+        write("in/" + ADA + "15-reading.pdf", "%PDF two");
+        gradeWithWorksheetOf(21);
+        assertHas(marks().getFirst(), "Ada Amsel,10,");
+    }
+
+    /** Moodle numbers the participants anew for each assignment. */
+    private Path worksheetOfAnother() throws IOException {
+        return write("other.csv", WORKSHEET
+                + "Participant 77001,Ada Amsel,Submitted,,100,2026-12-03 16:00,-,\n");
+    }
+
+    @Test void downloadsMayComeInAnyOrderAndAGivenTimeHasTheLastWord() throws Exception {
+        write("in/" + ADA + "a.ipynb", answer(CLOCK, 10));
+        // She restores her first answer on the 23rd, and an old download is graded in between.
+        for (int day : new int[] {21, 18, 21, 23}) {
+            write("in/" + ADA + "b.ipynb", answer(LOCK, day == 21 ? 9 : 10));
+            assertEquals(0, gradeWithWorksheetOf(day, "--due", "2026-12-18T18:00"));
+        }
+        assertHas(marks().getFirst(), "Ada Amsel,10,10,");
+        grade(0, "--handed-in", "Ada Amsel=2026-12-20T16:00");
+        assertHas(marks().getFirst(), "Ada Amsel,8,8,");
+    }
+
     @Test void eachAnswerKeepsTheTimeAtWhichItLastChangedWhateverRunsWentWrong() throws Exception {
         write("in/mailed/a.ipynb", answer(CLOCK, 10));
         write("in/mailed/timestamp.txt", "2026-12-01");
@@ -174,7 +201,7 @@ class HandInTimesTest extends QuickWeek {
                             .replace("earns 10", "earns 10 since " + day));
                 }
                 if (slip == 1) gradeWithWorksheetOf(day - 1);
-                if (slip == 2) gradeWithWorksheetOf(3);             // another assignment's
+                if (slip == 2) grade(1, "--out", out, "--students", worksheetOfAnother());
                 int due = 17 + random.nextInt(4), extended = 17 + random.nextInt(5);
                 assertEquals(0, gradeWithWorksheetOf(day, "--due", "2026-12-" + due,
                         "--extension", "Ada Amsel=2026-12-" + extended), "seed " + seed);

@@ -1,6 +1,7 @@
 package distsys.judge.submissions;
 
 import distsys.judge.submissions.Submission.Timing;
+import distsys.judge.submissions.UploadHistory.Sighting;
 import distsys.judge.submissions.Week.Table;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Finds the time that counts for each answer. Moodle has one time for all of a student's files, so
@@ -52,8 +54,6 @@ final class AnswerTimes {
         tasks.forEach(task -> own(answers, task.student()).add(digest(task)));
         written.forEach(answer -> own(answers, answer.student()).add(digest(answer)));
         var files = new HashMap<String, Set<String>>();
-        inbox.refusals().forEach(refused -> own(files, refused.student())
-                .add(refused.place().substring(refused.place().lastIndexOf('/') + 1)));
         var times = new TreeMap<String, Instant>();
         for (Submission file : inbox.withTexts()) {
             own(files, file.student())
@@ -61,14 +61,15 @@ final class AnswerTimes {
             if (file.timing() == Timing.RECORDED) times.put(file.student(), file.at());
         }
         times.keySet().retainAll(inMoodle);
-        var moved = new ArrayList<String>();
+        Set<String> withUnread = inbox.refusals().stream().map(Inbox.Refusal::student)
+                .collect(Collectors.toSet());
         times.forEach((student, time) -> {
-            if (history.see(student, Store.digest(files.get(student).toString()),
-                    own(answers, student), local(time))) {
-                moved.add(students.name(student));
-            }
+            // We don't read a PDF, so it may have been replaced whenever the time has changed.
+            if (withUnread.contains(student)) files.get(student).add(local(time).toString());
+            history.see(student, new Sighting(Store.digest(files.get(student).toString()),
+                    own(answers, student), local(time).toString()));
         });
-        if (deadlines.exist()) check(times, moved);
+        if (deadlines.exist()) check(times);
     }
 
     private static Set<String> own(Map<String, Set<String>> byStudent, String student) {
@@ -79,8 +80,7 @@ final class AnswerTimes {
         return LocalDateTime.ofInstant(time, week.zone());
     }
 
-    /** @param moved the names of those whose time has changed, although their files have not */
-    private void check(Map<String, Instant> times, List<String> moved) {
+    private void check(Map<String, Instant> times) {
         List<String> stale = times.keySet().stream()
                 .filter(student -> history.isStale(student) && !given.containsKey(student))
                 .toList();
@@ -93,6 +93,8 @@ final class AnswerTimes {
                     + "If the time is right, add --handed-in \"" + students.uniqueName(first) + "="
                     + local(times.get(first)) + "\" instead");
         }
+        List<String> moved = times.keySet().stream().filter(history::hasMoved)
+                .map(students::name).toList();
         if (!moved.isEmpty()) {
             notes.add("the worksheet has new times for " + RunSummary.some(moved) + ", but their "
                     + "files have not changed. Check that both downloads are the latest ones for "
@@ -128,11 +130,11 @@ final class AnswerTimes {
 
     private Submission timed(Submission file, String exercise, String answer) {
         String student = file.student();
-        Submission latest = given.containsKey(student) ? file.recordedAt(given.get(student)) : file;
+        if (given.containsKey(student)) return file.recordedAt(given.get(student));
         LocalDateTime before = history.earlierTime(student, answer);
-        if (before == null) return latest;
+        if (before == null) return file;
         Submission earlier = file.recordedAt(before.atZone(week.zone()).toInstant());
-        if (deadlines.late(earlier, exercise) >= deadlines.late(latest, exercise)) return latest;
+        if (deadlines.late(earlier, exercise) >= deadlines.late(file, exercise)) return file;
         notes.add(students.name(student) + " has handed in again with the same answer to "
                 + exercise + ", which keeps its earlier time, " + before + ".");
         return earlier;
