@@ -164,6 +164,10 @@ class HandInTimesTest extends QuickWeek {
         write("in/" + ADA + "15-reading.pdf", "%PDF two");
         gradeWithWorksheetOf(21);
         assertHas(marks().getFirst(), "Ada Amsel,10,");
+        // Or was the zip an old one? Then the right one must not be refused.
+        write("in/" + ADA + "b.ipynb", answer(LOCK, 10));
+        gradeWithWorksheetOf(21, "--exercise", CLOCK, "--exercise", LOCK);
+        assertHas(marks().getFirst(), "Ada Amsel,10,7,");
     }
 
     /** Moodle numbers the participants anew for each assignment. */

@@ -63,12 +63,9 @@ final class AnswerTimes {
         times.keySet().retainAll(inMoodle);
         Set<String> withUnread = inbox.refusals().stream().map(Inbox.Refusal::student)
                 .collect(Collectors.toSet());
-        times.forEach((student, time) -> {
-            // We don't read a PDF, so it may have been replaced whenever the time has changed.
-            if (withUnread.contains(student)) files.get(student).add(local(time).toString());
-            history.see(student, new Sighting(Store.digest(files.get(student).toString()),
-                    own(answers, student), local(time).toString()));
-        });
+        times.forEach((student, time) -> history.see(student,
+                new Sighting(Store.digest(files.get(student).toString()), own(answers, student),
+                        withUnread.contains(student), local(time).toString())));
         if (deadlines.exist()) check(times);
     }
 
@@ -96,9 +93,9 @@ final class AnswerTimes {
         List<String> moved = times.keySet().stream().filter(history::hasMoved)
                 .map(students::name).toList();
         if (!moved.isEmpty()) {
-            notes.add("the worksheet has new times for " + RunSummary.some(moved) + ", but their "
-                    + "files have not changed. Check that both downloads are the latest ones for "
-                    + "this assignment.");
+            notes.add("the worksheet has new times for " + RunSummary.some(moved) + ", but the "
+                    + "files that we can read have not changed. Check that both downloads are the "
+                    + "latest ones, and whether a file such as a PDF was replaced late.");
         }
         times.forEach((student, time) -> {
             if (!given.getOrDefault(student, Instant.MAX).isBefore(time)) return;

@@ -15,18 +15,23 @@ import java.util.TreeMap;
 
 /**
  * Each version of a student's files that a run has seen, with the time that Moodle's worksheet had
- * for it. The order in which downloads were graded does not matter. Times have no zone, as in the
- * worksheet.
+ * for it. Downloads may be graded in any order. Times have no zone, as in the worksheet.
  */
 final class UploadHistory {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /**
-     * @param files   a digest of them all
-     * @param answers a digest of each answer in them
+     * @param files     a digest of all those that we can read
+     * @param answers   a digest of each answer in them
+     * @param hasUnread whether there are others, such as a PDF
      */
-    record Sighting(String files, Set<String> answers, String time) {
+    record Sighting(String files, Set<String> answers, boolean hasUnread, String time) {
+        boolean mayHaveReplaced(Sighting old) {
+            return at().isAfter(old.at())
+                    && (!files.equals(old.files) || hasUnread || old.hasUnread);
+        }
+
         LocalDateTime at() {
             return LocalDateTime.parse(time);
         }
@@ -84,9 +89,8 @@ final class UploadHistory {
         if (now == null) return null;
         List<Sighting> upToNow = sightings.get(student).stream()
                 .filter(one -> !one.at().isAfter(now.at())).toList();
-        return upToNow.stream().filter(old -> old.answers.contains(answer) && upToNow.stream()
-                        .anyMatch(later -> later.at().isAfter(old.at())
-                                && !later.files.equals(old.files)))
+        return upToNow.stream().filter(old -> old.answers.contains(answer))
+                .filter(old -> upToNow.stream().anyMatch(later -> later.mayHaveReplaced(old)))
                 .map(Sighting::at).min(Comparator.naturalOrder()).orElse(null);
     }
 
