@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import distsys.levels.Levels;
+import distsys.model.Node;
+import distsys.model.NodeId;
 import distsys.run.play.Game;
 import distsys.run.play.Position;
 import distsys.run.play.Turn;
@@ -23,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 @Tag("slow")
@@ -30,6 +33,30 @@ class LevelsTest {
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int GAMES = 500, COMPARED_GAMES = 30, LONGEST_GAME = 100, EASY_LEVELS = 2;
+
+    static final class Quiet extends Node<String> {
+        boolean hasHeard, hasFired;
+
+        @Override protected void start() {
+            if (id().index() == 0) broadcast("");
+            else after(Lab.ms(10), "crash");
+        }
+
+        @Override protected void receive(NodeId from, String text) {
+            if (text.isEmpty()) hasHeard = true;
+            else hasFired = true;
+        }
+    }
+
+    @Test void aMessageMayBeEmptyAndATimerMayBeCalledCrash() throws IOException {
+        var quiet = Lab.explore(2, Quiet::new).timeouts(1).sometimes("both", s -> s.node(1).hasHeard && s.node(1).hasFired);
+        assertEquals("n0>n1; n1 crash", quiet.play().solution());
+        GameLevel<Quiet> level = quiet.crashes(1).restarts(1).play();
+        assertEquals("n0>n1; n1 timer crash", level.solution());
+        assertTrue(level.replay(level.solution()).node(1).hasFired);
+        assertFalse(level.replay("n0>n1; n1 crash").node(1).hasHeard);
+        thePageAgrees(level);
+    }
 
     @TestFactory Stream<DynamicTest> everyLevel() {
         return Levels.ids().stream().map(id -> DynamicTest.dynamicTest(id, () -> {

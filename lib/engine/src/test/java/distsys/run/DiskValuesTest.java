@@ -21,12 +21,14 @@ import distsys.run.world.NodeDisk;
 import distsys.trace.Canon;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -343,6 +346,97 @@ class DiskValuesTest {
         Peer copy = throughDisk(one);
         assertNotSame(one, copy);
         assertTrue(copy.friends.iterator().next().friends.contains(copy));
+    }
+
+    static final class Board {
+        final Map<String, Integer> score = new HashMap<>();
+        final TreeSet<String> order = new TreeSet<>(Comparator.comparing((String name) -> score.get(name)).thenComparing(name -> name));
+
+        void add(String name, int points) {
+            score.put(name, points);
+            order.add(name);
+        }
+    }
+
+    static final class Scorer extends Node<Object> {
+        String seen = "";
+
+        @Override protected void start() {
+            Board board = disk().read("board", new Board());
+            board.add(board.order.isEmpty() ? "tea" : "jam", 2 - board.order.size());
+            disk().write("board", board);
+            disk().sync();
+            seen = board.order.toString();
+        }
+
+        @Override protected void receive(NodeId from, Object message) {}
+    }
+
+    @Test void aSetThatIsSortedByItsOwnersFieldWorksAfterARestart() {
+        String printed = Printed.by(() ->
+                assertEquals("[jam, tea]", cluster(1, Scorer::new).crash(0, ms(50), ms(60)).run(ms(100)).orThrow().node(0).seen));
+        assertEquals("note: disk().write(\"board\", …) cannot copy the comparator in its value, so later changes to any part of the value "
+                + "will survive a crash without being written. Use a comparator that reads only the elements it compares, "
+                + "or save a List.\n", printed);
+    }
+
+    @Test void aSetIsStillCopiedIfItsComparatorReadsOnlyWhatIsOutsideTheValue() {
+        var order = new ArrayList<>(List.of("b", "a"));
+        record Names(TreeSet<String> set) {}
+        var names = new Names(new TreeSet<>(Comparator.comparingInt(order::indexOf)));
+        assertTrue(Printed.by(() -> assertNotSame(names.set(), throughDisk(names).set())).contains("cannot copy the comparator"));
+    }
+
+    @SuppressWarnings("serial")
+    @Test void aWrapperWhoseCopyWouldLoseItsRulesIsShared() {
+        Set<Integer> bounded = Collections.newSetFromMap(new LinkedHashMap<>() {
+            @Override protected boolean removeEldestEntry(Map.Entry<Integer, Boolean> eldest) {
+                return size() > 2;
+            }
+        });
+        record Seen(Set<Integer> ids) {}
+        var seen = new Seen(bounded);
+        assertNotEquals("", Printed.by(() -> assertSame(seen, throughDisk(seen))));
+    }
+
+    @Test void aViewShowsTheCopyOfItsCollection() {
+        record Views(List<Integer> readOnly, List<Integer> locked, Set<Integer> keys, Map<Integer, Integer> recent,
+                     List<Integer> asList, Integer[] array) {}
+        List<Integer> locked = Collections.synchronizedList(new ArrayList<>());
+        Map<Integer, Integer> recent = Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true));
+        Integer[] array = {0};
+        Views copy = throughDisk(new Views(Collections.unmodifiableList(locked), locked, Collections.unmodifiableSet(recent.keySet()),
+                recent, Arrays.asList(array), array));
+        copy.locked.add(7);
+        for (int key : List.of(1, 2, 1)) copy.recent.put(key, 0);
+        copy.array[0] = 3;
+        assertEquals("[7] [2, 1] [3]", copy.readOnly + " " + copy.keys + " " + copy.asList);
+        assertEquals("[] {} 0", locked + " " + recent + " " + array[0]);
+    }
+
+    static final class Ranking {
+        final TreeSet<Item> order = new TreeSet<>();
+        final Map<Item, Integer> rank = new LinkedHashMap<>();
+
+        final class Item implements Comparable<Item> {
+            @Override public int compareTo(Item other) {
+                return rank.getOrDefault(this, 0) - rank.getOrDefault(other, 0);
+            }
+        }
+    }
+
+    @Test void elementsThatCannotBeComparedUntilTheCopyIsFinishedAreNotLost() {
+        var ranking = new Ranking();
+        for (int rank = 0; rank < 3; rank++) ranking.rank.put(ranking.new Item(), rank);
+        ranking.order.addAll(ranking.rank.keySet());
+        assertNotEquals("", Printed.by(() -> assertSame(ranking, throughDisk(ranking))));
+    }
+
+    @Test void aLambdaThatCapturesOnlyConstantsIsSharedSilently() {
+        List<String> order = List.of("b", "a");
+        var set = new TreeSet<String>(Comparator.nullsFirst(Comparator.<String>comparingInt(order::indexOf).reversed()));
+        IntSupplier size = () -> order.size();
+        assertEquals("", Printed.by(() -> assertNotSame(set, throughDisk(new Pair(set, size)).left())));
     }
 
     static final class Gambler extends Node<Object> {

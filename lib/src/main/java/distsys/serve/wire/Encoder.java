@@ -1,6 +1,7 @@
 package distsys.serve.wire;
 
 import distsys.model.NodeId;
+import distsys.run.wire.LostOrdering;
 import distsys.trace.Immutable;
 import distsys.trace.Plural;
 import java.time.Duration;
@@ -35,6 +36,7 @@ public final class Encoder {
     private final Map<Class<?>, Object> lastMessages = new HashMap<>();
     /** By identity, so that the size on disk also bounds the size in memory. */
     private final Map<Object, Integer> longTexts = new IdentityHashMap<>();
+    private final LossWarnings warnings = new LossWarnings();
     private long lastStamp;
 
     public Encoder(KnownTypes types, Buffer out) {
@@ -111,6 +113,7 @@ public final class Encoder {
             case MAP, TREE_MAP, LINKED_MAP -> map((Map<?, ?>) value, before, depth + 1);
             default -> {
                 if (form == Form.TREE_SET) requireNaturalOrder(((SortedSet<?>) value).comparator());
+                if (form == Form.LINKED_SET) LostOrdering.warn(value, "a real server");
                 sequence(((Collection<?>) value).toArray(), before, depth + 1);
             }
         }
@@ -135,6 +138,7 @@ public final class Encoder {
             Object part = type.get(value, i);
             boolean isPrimitive = type.type(i).isPrimitive();
             if (!isPrimitive) requireReadable(part, type, i);
+            warnings.ifView(part, type, value);
             write(part, before == null || isPrimitive ? null : type.get(before, i), depth);
         }
     }
@@ -158,6 +162,7 @@ public final class Encoder {
     private void map(Map<?, ?> map, Object before, int depth) {
         requireSize(map.size());
         if (map instanceof SortedMap<?, ?> sorted) requireNaturalOrder(sorted.comparator());
+        LostOrdering.warn(map, "a real server");
         Map<?, ?> old = isExtension(map, before) ? (Map<?, ?>) before : Collections.emptyMap();
         var changed = new ArrayList<Object>();
         map.forEach((key, value) -> {

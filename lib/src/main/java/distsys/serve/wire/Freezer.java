@@ -14,13 +14,14 @@ import java.util.Map;
 public final class Freezer {
 
     private final Map<Class<?>, Object> lastMessages = new HashMap<>();
+    private final LossWarnings warnings = new LossWarnings();
     private Object snapshot;
     private Object frozenSnapshot;
 
     /** A snapshot never changes, by {@code Replica}'s contract, so one copy serves for every save. */
     public void remember(Object latestSnapshot) {
         snapshot = latestSnapshot;
-        frozenSnapshot = DeepCopy.of(latestSnapshot);
+        frozenSnapshot = copy(latestSnapshot);
     }
 
     public Object message(Object message) {
@@ -44,8 +45,8 @@ public final class Freezer {
         return switch (Form.of(value)) {
             case RECORD, OBJECT -> record(value, value.getClass().isInstance(before) ? before : null, depth + 1);
             case LIST -> list(value, before, false);
-            case ARRAY_LIST -> value.getClass() == ArrayList.class ? list(value, before, true) : DeepCopy.of(value);
-            default -> Overlap.same(value, before) ? before : DeepCopy.of(value);
+            case ARRAY_LIST -> value.getClass() == ArrayList.class ? list(value, before, true) : copy(value);
+            default -> Overlap.same(value, before) ? before : copy(value);
         };
     }
 
@@ -57,18 +58,23 @@ public final class Freezer {
             Object part = type.get(value, i);
             parts[i] = freeze(part, before == null ? null : type.get(before, i), depth);
             isFrozen &= parts[i] == part;
+            warnings.ifView(part, type, value);
         }
         return isFrozen ? value : type.make(parts);
     }
 
-    private static Object list(Object value, Object before, boolean isMutable) {
+    private Object copy(Object value) {
+        return DeepCopy.of(value, warnings::about);
+    }
+
+    private Object list(Object value, Object before, boolean isMutable) {
         Object[] elements = Overlap.elements(value);
         Object[] old = Overlap.elements(before);
         var kept = Overlap.of(elements, old);
         boolean isFrozen = kept.isIdentical();
         if (!isFrozen) System.arraycopy(old, kept.from(), elements, 0, kept.length());
         for (int i = kept.length(); i < elements.length; i++) {
-            Object copy = DeepCopy.of(elements[i]);
+            Object copy = copy(elements[i]);
             isFrozen &= copy == elements[i];
             elements[i] = copy;
         }

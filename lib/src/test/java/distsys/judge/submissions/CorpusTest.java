@@ -1,6 +1,6 @@
 package distsys.judge.submissions;
 
-import distsys.algo.corpus.ValueCorpus;
+import distsys.algo.corpus.ValueContract;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -9,11 +9,11 @@ import org.junit.jupiter.api.Test;
 
 class CorpusTest {
 
-    @Test void everyValueComesBackOrIsRefused() throws Exception {
-        ValueCorpus.check(value -> {
+    @Test void everyValueComesBackOrIsRefused() {
+        ValueContract.GRADER.check(value -> {
             var bytes = new ByteArrayOutputStream();
             Wire.ofGrader(null, new DataOutputStream(bytes)).write(value);
             return Wire.ofLearner(new DataInputStream(new ByteArrayInputStream(bytes.toByteArray())), null).read();
-        }, "a thread", "optional");
+        });
     }
 }

@@ -1,13 +1,13 @@
 package distsys.run.maelstrom;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import distsys.algo.corpus.ValueCorpus;
+import distsys.algo.corpus.ValueContract;
 import org.junit.jupiter.api.Test;
 
 class CorpusTest {
 
-    @Test void everyValueComesBackOrIsRefused() throws Exception {
+    @Test void everyValueComesBackOrIsRefused() {
         var json = new ObjectMapper();
-        ValueCorpus.check(value -> Stored.value(json.readTree(Stored.json(value).toString())), "a thread", "char", "optional");
+        ValueContract.PROCESS_DISK.check(value -> Stored.value(json.readTree(Stored.json(value).toString())));
     }
 }

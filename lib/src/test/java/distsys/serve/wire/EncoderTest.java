@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.Depth;
+import distsys.algo.corpus.ValueContract;
 import distsys.algo.corpus.ValueCorpus;
+import distsys.algo.corpus.ValueSample;
 import distsys.algo.replica.Calls;
 import distsys.algo.replica.Calls.Get;
 import distsys.model.NodeId;
@@ -65,7 +67,7 @@ class EncoderTest {
 
     record Odd(java.util.Vector<String> log) {}
 
-    private static final KnownTypes TYPES = new KnownTypes(List.of(EncoderTest.class, ValueCorpus.class));
+    private static final KnownTypes TYPES = new KnownTypes(List.of(EncoderTest.class, ValueCorpus.class, ValueSample.class));
 
     /** Both ends of a stream. */
     private static final class Pipe {
@@ -83,8 +85,9 @@ class EncoderTest {
         }
     }
 
-    @Test void passesTheCorpus() throws Exception {
-        ValueCorpus.check(value -> new Pipe().pass(value), "a thread");
+    @Test void keepsTheContractForValues() {
+        ValueContract.FREEZER.check(value -> new Freezer().freeze(value, null));
+        ValueContract.SERVICE.check(value -> new Pipe().pass(value));
     }
 
     @Test void followsRandomEditsOfLiveCollections() {

@@ -245,7 +245,7 @@ final class Wire {
                 out.writeInt(id.index());
                 string(id.name());
             }
-            case List<?> list when list.size() <= MOST -> {
+            case List<?> list when list.size() <= MOST && place.isAssignableFrom(List.class) -> {
                 out.writeByte('L');
                 each(list);
             }

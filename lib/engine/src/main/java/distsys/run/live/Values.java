@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import distsys.model.NodeId;
+import distsys.run.wire.LostOrdering;
 import distsys.trace.Canon;
 import distsys.trace.Times;
 import distsys.trace.records.RecordType;
@@ -79,6 +80,7 @@ final class Values {
     private JsonNode encode(Object value, Type declared) {
         if (value == null) return JSON.nullNode();
         Class<?> type = Types.raw(declared);
+        if (value instanceof Set<?> || value instanceof Map<?, ?>) LostOrdering.warn(value, "a message to another process");
         return switch (value) {
             case String s -> JSON.textNode(s);
             case Boolean b -> JSON.booleanNode(b);

@@ -4,15 +4,21 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import distsys.model.NodeId;
+import distsys.run.wire.LostOrdering;
+import distsys.trace.copy.Ordering;
 import distsys.trace.records.RecordType;
 import java.lang.reflect.InvocationTargetException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.LinkedList;
 import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -30,6 +36,7 @@ final class Stored {
     private Stored() {}
 
     static JsonNode json(Object value) {
+        if (value instanceof Collection<?> || value instanceof Map<?, ?>) LostOrdering.warn(value, "a process's disk");
         return switch (value) {
             case null -> JSON.nullNode();
             case String s -> JSON.textNode(s);
@@ -42,6 +49,10 @@ final class Stored {
             case Enum<?> e -> JSON.arrayNode().add("enum").add(e.getDeclaringClass().getName()).add(e.name());
             case SortedSet<?> s -> all("sorted set", s);
             case Set<?> s -> all("set", s);
+            case LinkedList<?> l -> all("linked list", l);
+            case PriorityQueue<?> q when !Ordering.isCustom(q) -> all("heap", q);
+            case ArrayDeque<?> d -> all("deque", d);
+            case Queue<?> q -> all("linked list", q);
             case Collection<?> c -> all("list", c);
             case Map<?, ?> m -> {
                 var flat = new ArrayList<>();
@@ -74,7 +85,7 @@ final class Stored {
         if (json.isInt()) return json.intValue();
         var rest = new ArrayList<>();
         String kind = json.get(0).textValue();
-        if (kind.endsWith("list") || kind.endsWith("set") || kind.endsWith("map")) for (int i = 1; i < json.size(); i++) rest.add(value(json.get(i)));
+        if (kind.matches(".*(list|set|map|heap|deque)")) for (int i = 1; i < json.size(); i++) rest.add(value(json.get(i)));
         return switch (kind) {
             case "long" -> json.get(1).longValue();
             case "double" -> json.get(1).doubleValue();
@@ -83,6 +94,9 @@ final class Stored {
             case "enum" -> Arrays.stream(type(json).getEnumConstants()).filter(e -> ((Enum<?>) e).name().equals(json.get(2).textValue())).findFirst().orElseThrow();
             // Copies that can be changed, as a simulated disk gives them.
             case "list" -> rest;
+            case "linked list" -> new LinkedList<>(rest);
+            case "heap" -> new PriorityQueue<>(rest);
+            case "deque" -> new ArrayDeque<>(rest);
             case "set" -> new LinkedHashSet<>(rest);
             case "sorted set" -> new TreeSet<>(rest);
             case "map", "sorted map" -> {

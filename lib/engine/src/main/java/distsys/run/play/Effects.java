@@ -34,6 +34,8 @@ public final class Effects {
     /** Field names, quotes and empty parentheses would only make the moves longer. */
     private static final Pattern CLUTTER = Pattern.compile("(?<=\\(|, )\\w+=(?![^{]*})|\"|\\(\\)|(?<=,) ");
 
+    private static final String CRASH = "crash";
+
     private final HandlerTable<?> table;
     private final Rules rules;
     private final int crashes;
@@ -61,7 +63,7 @@ public final class Effects {
     public String nameOf(int message) {
         while (names.size() <= message) {
             Label label = table.fault(Label.Kind.LOSE, names.size());
-            var name = new StringBuilder(label.from() + ">" + label.node() + " " + brief(label.payload()));
+            var name = new StringBuilder(move(label.from() + ">" + label.node(), brief(label.payload())));
             while (names.contains(name.toString())) name.append('\'');
             names.add(name.toString());
         }
@@ -81,8 +83,7 @@ public final class Effects {
     private List<Effect> effectsOf(int state, int message, List<HandlerTable.Entry> entries) {
         var all = new ArrayList<Effect>();
         for (HandlerTable.Entry entry : entries) {
-            boolean mayCrash = rules.crashing().isEmpty() || rules.crashing().contains(entry.label().node().name());
-            if (!table.isUp(entry.next()) && !mayCrash) continue;
+            if (!table.isUp(entry.next()) && !mayCrash(entry.label())) continue;
             // A handler may sync several times, or send the same message twice.
             Label label = entry.label();
             long repeats = all.stream().map(other -> other.steps().getFirst()).filter(other -> other.halt() < label.halt()
@@ -99,7 +100,7 @@ public final class Effects {
         Object timer = label.kind() != Label.Kind.FIRE ? null
                 : table.timers(state).stream().filter(one -> label.payload().startsWith(Canon.text(one)))
                         .max(Comparator.comparingInt(one -> Canon.text(one).length())).orElseThrow();
-        String event = message >= 0 ? nameOf(message) : label.node() + " " + (timer == null ? "crash" : brief(label.payload()));
+        String event = message >= 0 ? nameOf(message) : move(label.node().toString(), timer == null ? CRASH : timerName(label));
         var costs = new ArrayList<Integer>();
         if (timer != null && rules.actions().stream().noneMatch(type -> type.isInstance(timer))) costs.add(Position.TIMEOUTS);
         if (table.isUp(entry.next())) {
@@ -119,6 +120,20 @@ public final class Effects {
         if (crash.equals(Halt.BEFORE_SYNC) && !table.disk(entry.next()).equals(table.disk(state))) crash = "between syncs";
         return new Effect(event, crash + ordinal, timer, restart.next(), sends, costs, List.of(label, restart.label()),
                 restart.failure());
+    }
+
+    private boolean mayCrash(Label label) {
+        return rules.crashing().isEmpty() || rules.crashing().contains(label.node().name());
+    }
+
+    private String timerName(Label label) {
+        String name = brief(label.payload());
+        return name.strip().equals(CRASH) && crashes > 0 && mayCrash(label) ? "timer " + CRASH : name;
+    }
+
+    /** A move is read without the spaces around it, and a message may be empty. */
+    private static String move(String who, String what) {
+        return (who + " " + what).strip();
     }
 
     /** A semicolon would end the move. */

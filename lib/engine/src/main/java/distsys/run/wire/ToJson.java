@@ -38,6 +38,7 @@ final class ToJson {
     }
 
     JsonNode value(Object value) {
+        if (value instanceof Collection<?> || value instanceof Map<?, ?>) LostOrdering.warn(value, "a message in JSON");
         return switch (value) {
             case null -> JSON.nullNode();
             case JsonNode node -> node;

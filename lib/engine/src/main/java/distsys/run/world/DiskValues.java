@@ -3,6 +3,8 @@ package distsys.run.world;
 import distsys.run.Prints;
 import distsys.trace.Canon;
 import distsys.trace.copy.DeepCopy;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -18,15 +20,22 @@ public final class DiskValues {
 
     private DiskValues() {}
 
-    /** The value as it is now. A part that cannot be copied is shared, with a warning the first time. */
+    /** The value as it is now. If it cannot be copied faithfully it is shared, with a warning the first time. */
     public static Object copy(String key, Object value) {
-        return DeepCopy.of(value, part -> {
-            if (!WARNED.get(value.getClass()).add(part.getName())) return;
-            String name = part.isHidden() ? "lambda" : Canon.name(part);
-            String advice = part.isRecord() ? "A record is copied by its constructor, so check that this leaves its arguments unchanged."
-                    : "Save records, numbers, strings and collections of those instead.";
-            Prints.note("disk", name, "disk().write(\"" + key + "\", …) cannot copy the " + name + " in its value, so later changes to it"
-                    + " will survive a crash without being written. " + advice);
-        });
+        var parts = new ArrayList<Class<?>>(0);
+        Object copy = DeepCopy.of(value, parts::add);
+        for (Class<?> part : parts) {
+            if (!WARNED.get(value.getClass()).add(part.getName())) continue;
+            String name = part == Comparator.class ? "comparator" : part.isHidden() ? "lambda" : Canon.name(part);
+            Prints.note("disk", name, "disk().write(\"" + key + "\", …) cannot copy the " + name + " in its value, so later changes to "
+                    + (copy == value ? "any part of the value" : "it") + " will survive a crash without being written. " + advice(part));
+        }
+        return copy;
+    }
+
+    private static String advice(Class<?> part) {
+        if (part == Comparator.class) return "Use a comparator that reads only the elements it compares, or save a List.";
+        return part.isRecord() ? "A record is copied by its constructor, so check that this leaves its arguments unchanged."
+                : "Save records, numbers, strings and collections of those instead.";
     }
 }

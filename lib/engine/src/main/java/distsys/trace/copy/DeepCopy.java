@@ -16,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -30,10 +31,12 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 
 /**
  * Copies everything in a value that can change, through records, arrays, collections and the fields of other classes, and shares the rest.
  * A part that occurs twice in the original occurs twice in the copy, and collections keep their order.
+ * If a copy would behave differently, as it would with a comparator that still reads the original, the whole value is shared instead.
  */
 public final class DeepCopy {
 
@@ -45,11 +48,28 @@ public final class DeepCopy {
     private final Map<Object, Object> copies = new IdentityHashMap<>();
     /** Deferred objects, whose copies still hold the originals' parts. */
     private final Queue<Object> unfinished = new ArrayDeque<>(0);
-    private final Consumer<Class<?>> uncopyable;
+    private final List<Object> views = new ArrayList<>(0);
+    /** The views that must be put over a copy of what they show. Only a first pass can find them. */
+    private final Map<Object, JdkViews.Link> tiedViews;
+    /** The classes of the parts that the copy shares although they may change. */
+    private final List<Class<?>> shared = new ArrayList<>(0);
+    /** Whether a collection's comparator can reach something that changes. */
+    private boolean sharesChangingOrder;
     private int depth;
 
-    private DeepCopy(Consumer<Class<?>> uncopyable) {
-        this.uncopyable = uncopyable;
+    /** Gives up on the whole value. */
+    @SuppressWarnings("serial")
+    private static final class Unfaithful extends RuntimeException {
+        final Class<?> part;
+
+        Unfaithful(Class<?> part) {
+            super(null, null, false, false);
+            this.part = part;
+        }
+    }
+
+    private DeepCopy(Map<Object, JdkViews.Link> tiedViews) {
+        this.tiedViews = tiedViews;
     }
 
     /** The same as {@link #of(Object, Consumer)}, for a value that has been copied before, or whose parts are all known to be copyable. */
@@ -60,25 +80,38 @@ public final class DeepCopy {
     /**
      * A copy, or the value itself if nothing in it can change. Takes linear time.
      *
-     * @param uncopyable is given the class of each part that might change but cannot be copied, such as a thread. The copy shares that part
+     * @param uncopyable is given the class of a part that might change but cannot be copied, or {@code Comparator} for such an ordering.
+     *                   The result is then the value itself, unless that part cannot depend on the rest, and so is shared alone
      */
     @SuppressWarnings("unchecked")
     public static <T> T of(T value, Consumer<Class<?>> uncopyable) {
+        DeepCopy copier;
+        Object copy;
         try {
             if (Immutable.is(value)) return value;
-            // Saved seeds rely on a disk returning these two in insertion order.
-            if (value.getClass() == HashSet.class) return (T) of(new LinkedHashSet<>((Set<?>) value), uncopyable);
-            if (value.getClass() == HashMap.class) return (T) of(new LinkedHashMap<>((Map<?, ?>) value), uncopyable);
-            return (T) new DeepCopy(uncopyable).copyAll(value);
-        } catch (StackOverflowError | RuntimeException _) {      // from the program's hashCode, equals or compareTo
-            uncopyable.accept(value.getClass());
+            copier = new DeepCopy(Map.of());
+            copy = copier.copyAll(value);
+            Map<Object, JdkViews.Link> tied = JdkViews.tied(copier.views, copier.copies);
+            if (!tied.isEmpty()) copy = new DeepCopy(tied).copyAll(value);
+        } catch (StackOverflowError | RuntimeException problem) {       // also from the program's hashCode, equals or compareTo
+            uncopyable.accept(problem instanceof Unfaithful unfaithful ? unfaithful.part : value.getClass());
             return value;
         }
+        copier.shared.forEach(uncopyable);
+        return (T) copy;
     }
 
     private Object copyAll(Object value) {
-        Object copy = copy(value);
+        // Saved seeds rely on a disk returning these two in insertion order.
+        Object copy = value.getClass() == HashSet.class ? collection((Set<?>) value, new LinkedHashSet<>())
+                : value.getClass() == HashMap.class ? map((Map<?, ?>) value, new LinkedHashMap<>()) : copy(value);
         for (Object next = unfinished.poll(); next != null; next = unfinished.poll()) copyFields(next, copies.get(next));
+        if (sharesChangingOrder) {
+            // Unless its collection is the only mutable part, the comparator may be reading the original of another.
+            long mutable = copies.keySet().stream().filter(part -> copies.get(part) != part && !(part instanceof Record)).count();
+            if (mutable > 1) throw new Unfaithful(Comparator.class);
+            shared.add(Comparator.class);
+        }
         return copy;
     }
 
@@ -87,7 +120,8 @@ public final class DeepCopy {
         Object known = copies.get(value);
         if (known != null) return known;
         depth++;
-        Object copy = byKind(value);
+        JdkViews.Link link = tiedViews.isEmpty() ? null : tiedViews.get(value);
+        Object copy = link == null ? byKind(value) : link.over() == null ? giveUp(value) : link.over().apply(copy(link.shown()));
         depth--;
         return remember(value, copy);
     }
@@ -99,9 +133,11 @@ public final class DeepCopy {
             case Enum<?> _, Canon.Abbreviated _ -> value;
             // These are a node's connection to the engine, not data: a write to a copied disk would be lost.
             case Disk _, DiskFiles _, Context _ -> value;
-            case Node<?> _, Draws _ -> share(value);
+            case RandomGenerator _, Draws _ -> shareAlone(value);
+            case Node<?> _ -> giveUp(value);
+            case Object _ when type.isHidden() -> shareCode(value);
             case Object _ when isPlain -> object(value);
-            case Object _ when depth > MAX_DEPTH -> Immutable.is(value) ? value : share(value);
+            case Object _ when depth > MAX_DEPTH -> Immutable.is(value) ? value : giveUp(value);
             case Record whole -> record(whole);
             case Collection<?> elements when JdkValues.isOfJdk(type) -> collection(elements);
             case Map<?, ?> entries when JdkValues.isOfJdk(type) -> map(entries);
@@ -114,15 +150,30 @@ public final class DeepCopy {
         return copy;
     }
 
-    private Object share(Object value) {
-        uncopyable.accept(value.getClass());
+    private Object shareAlone(Object value) {
+        shared.add(value.getClass());
         return value;
+    }
+
+    /** Never returns. A part that we cannot look into may refer to the rest, and would then tie the copy to its original. */
+    private static Object giveUp(Object part) {
+        throw new Unfaithful(part.getClass());
+    }
+
+    private static Object shareCode(Object code) {
+        if (Captures.areFixed(code)) return code;
+        throw new Unfaithful(code instanceof Comparator<?> ? Comparator.class : code.getClass());
+    }
+
+    /** An element's {@code compareTo} may read a part that has not been copied yet. */
+    private static void requireSameOrder(Object original, Collection<?> copy, List<Object> elements) {
+        if (Ordering.isSorted(original) && !areSame(copy, elements)) giveUp(original);
     }
 
     /** Reads the fields, since an accessor may return something else. Only the constructor can set them. */
     private Object record(Record value) {
         Layout layout = Layout.of(value.getClass());
-        if (!layout.isReadable()) return share(value);
+        if (!layout.isReadable()) return giveUp(value);
         var components = new Object[layout.fields().size()];
         boolean isSame = true;
         for (int i = 0; i < components.length; i++) {
@@ -133,10 +184,10 @@ public final class DeepCopy {
         try {
             if (isSame) return value;
             Object copy = RecordType.of(value.getClass()).make(components);
-            return isFaithful(value, copy, components) ? copy : share(value);
+            return isFaithful(value, copy, components) ? copy : giveUp(value);
         } catch (InvocationTargetException refused) {
             if (refused.getCause() instanceof Error error && !(error instanceof AssertionError)) throw error;     // such as the stop button
-            return share(value);
+            return giveUp(value);
         }
     }
 
@@ -182,7 +233,7 @@ public final class DeepCopy {
     private Object object(Object value) {
         Layout layout = Layout.of(value.getClass());
         if (layout.fields().isEmpty()) return value;
-        if (!layout.isReadable() || value.getClass().isHidden()) return share(value);
+        if (!layout.isReadable()) return giveUp(value);
         Object copy = remember(value, layout.blank());
         // In a cycle, the copy may be hashed or compared before it is finished.
         for (Field field : layout.fields()) Layout.set(field, copy, Layout.get(field, value));
@@ -201,7 +252,8 @@ public final class DeepCopy {
         // LinkedList.clone() calls add(…) while the clone's fields still refer to the original's objects.
         boolean cloningRunsItsCode = overridden.contains("clone") || value instanceof LinkedList && overridden.contains("add");
         Object copy = layout.isReadable() && !cloningRunsItsCode ? JdkValues.cloneOf(value) : null;
-        if (copy == null) return share(value);
+        if (copy == null) return giveUp(value);
+        sharesChangingOrder |= !Captures.areFixed(Ordering.comparator(value));
         remember(value, copy);
         copyFields(value, copy);
         if (value instanceof Map<?, ?> entries) {
@@ -220,8 +272,7 @@ public final class DeepCopy {
                 return copy;
             }
         }
-        uncopyable.accept(value.getClass());
-        return copy;
+        return giveUp(value);
     }
 
     /** Returns whether the copy's fields all hold the same objects as the original's. */
@@ -253,40 +304,55 @@ public final class DeepCopy {
             if (areSame(original, elements)) return original;
             return original instanceof Set ? Set.copyOf(elements) : elements.stream().toList();         // toList() allows null
         }
-        Collection<Object> copy = JdkValues.emptyLike(original);
-        if (copy == null) return share(original);
-        remember(original, copy);
+        return collection(original, JdkValues.emptyLike(original));
+    }
+
+    private Object collection(Collection<?> original, Collection<Object> copy) {
+        begin(original, copy);
         List<Object> elements = copiesOf(original);
-        copy.addAll(elements);
-        if (copy.size() != original.size()) return share(original);             // a view of a set that compares by identity
+        copy.addAll(Ordering.isStack(original) ? elements.reversed() : elements);
+        if (copy.size() != original.size()) return giveUp(original);            // a view of a set that compares by identity
+        requireSameOrder(original, copy, elements);
         if (copy.getClass() == HashSet.class && !areSame(copy, elements)) return new LinkedHashSet<>(elements);
         return copy;
     }
 
     private Object map(Map<?, ?> original) {
+        return map(original, JdkValues.isImmutableCollection(original) ? new HashMap<>() : JdkValues.emptyLike(original));
+    }
+
+    private Object map(Map<?, ?> original, Map<Object, Object> copy) {
         boolean isImmutable = JdkValues.isImmutableCollection(original);
-        Map<Object, Object> copy = isImmutable ? new HashMap<>() : JdkValues.emptyLike(original);
-        if (copy == null) return share(original);
-        if (!isImmutable) remember(original, copy);
+        if (!isImmutable) begin(original, copy);
         List<Object> keys = copiesOf(original.keySet());
         List<Object> values = copiesOf(original.values());
         if (isImmutable && areSame(original.keySet(), keys) && areSame(original.values(), values)) return original;
         fill(copy, keys, values);
-        if (copy.size() != original.size()) return share(original);
+        if (copy.size() != original.size()) return giveUp(original);
         if (isImmutable) return Map.copyOf(copy);
+        requireSameOrder(original, copy.keySet(), keys);
         // A hash table's order depends on its capacity, which the copy does not keep.
         if (copy.getClass() == HashMap.class && !areSame(copy.keySet(), keys)) return fill(new LinkedHashMap<>(), keys, values);
         return copy;
     }
 
+    /** @param empty the collection or map that will be filled; null if we know of none */
+    private void begin(Object original, Object empty) {
+        if (empty == null) giveUp(original);
+        sharesChangingOrder |= !Captures.areFixed(Ordering.comparator(original));
+        if (JdkValues.isView(original.getClass())) views.add(original);
+        remember(original, empty);
+    }
+
     private Object ofJdk(Object value) {
         return switch (value) {
+            case Comparator<?> _ -> shareCode(value);
             case Optional<?> optional -> Immutable.is(optional) ? optional : optional.map(this::copy);
             case AtomicReference<?> reference -> new AtomicReference<>(copy(reference.get()));
             case AbstractMap.SimpleImmutableEntry<?, ?> entry ->
                     new AbstractMap.SimpleImmutableEntry<>(copy(entry.getKey()), copy(entry.getValue()));
             case Map.Entry<?, ?> entry -> new AbstractMap.SimpleEntry<>(copy(entry.getKey()), copy(entry.getValue()));
-            default -> JdkValues.copyOfLeaf(value).orElseGet(() -> share(value));
+            default -> JdkValues.copyOfLeaf(value).orElseGet(() -> giveUp(value));
         };
     }
 

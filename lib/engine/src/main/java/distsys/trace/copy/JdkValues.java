@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Calendar;
 import java.util.Collection;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.Date;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -84,7 +84,11 @@ final class JdkValues {
         var copy = (Collection<Object>) switch (original) {
             case EnumSet<?> set -> set.clone();
             case SortedSet<?> set when isView(type) -> new TreeSet<>(set.comparator());
+            // Still wrapped, because a set that is visibly sorted has a different text.
+            case Set<?> _ when Ordering.isSortedBehindWrapper(original) ->
+                    Collections.synchronizedSet(new TreeSet<>(Ordering.comparator(original)));
             case Set<?> _ when isView(type) -> new LinkedHashSet<>();
+            case Queue<?> _ when Ordering.isStack(original) -> Collections.asLifoQueue(new LinkedList<>());
             case Queue<?> _ when isView(type) -> new LinkedList<>();
             case Collection<?> _ when isView(type) -> new ArrayList<>();
             case HashSet<?> _ when type == HashSet.class -> new HashSet<>();
@@ -101,6 +105,8 @@ final class JdkValues {
         Class<?> type = original.getClass();
         var copy = (Map<Object, Object>) switch (original) {
             case SortedMap<?, ?> map when isView(type) -> new TreeMap<>(map.comparator());
+            case Map<?, ?> _ when Ordering.isSortedBehindWrapper(original) ->
+                    Collections.synchronizedMap(new TreeMap<>(Ordering.comparator(original)));
             case Map<?, ?> _ when isView(type) -> new LinkedHashMap<>();
             case HashMap<?, ?> _ when type == HashMap.class -> new HashMap<>();
             case ConcurrentHashMap<?, ?> _ when type == ConcurrentHashMap.class -> new ConcurrentHashMap<>();
@@ -111,7 +117,7 @@ final class JdkValues {
     }
 
     /** Sublists, key sets and unmodifiable wrappers have classes that no program can name, so any class of their interface will do. */
-    private static boolean isView(Class<?> type) {
+    static boolean isView(Class<?> type) {
         return !Modifier.isPublic(type.getModifiers()) && isOfJdk(type) && !type.getName().startsWith("java.util.concurrent.");
     }
 
@@ -119,7 +125,6 @@ final class JdkValues {
     static Optional<Object> copyOfLeaf(Object value) {
         return Optional.ofNullable(switch (value) {
             case UUID _, URI _, Path _, Locale _, Pattern _, ZoneId _, OptionalInt _, OptionalLong _, OptionalDouble _ -> value;
-            case Comparator<?> _ -> value;
             case StringBuilder text -> new StringBuilder(text);
             case StringBuffer text -> new StringBuffer(text);
             case BitSet bits -> bits.clone();
