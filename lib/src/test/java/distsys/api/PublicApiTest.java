@@ -24,6 +24,9 @@ class PublicApiTest {
 
     private static final Path ROOT = Path.of(".."), RECORDED = Path.of("src", "test", "api");
     private static final Pattern IMPORT = Pattern.compile("\\bimport (?:static )?(distsys(?:\\.[a-z]\\w*)*)\\.(?!TOPIC)[A-Z*]");
+    private static final Pattern IMPORTED_TYPE = Pattern.compile("\\bimport (?:static )?(distsys[.a-z]*[A-Z]\\w*)");
+    private static final Pattern NAMED_TYPE = Pattern.compile("`@?([A-Z]\\w+)");
+    private static final List<String> FOR_AUTHORS = List.of("distsys.judge.grade", "distsys.exercise", "distsys.run.sim");
     private static final String FOR_USERS = ".*(?<!-inside)\\.(java|md)";
     private static final String ADD = "./course test PublicApiTest --rewrite";
 
@@ -41,7 +44,10 @@ class PublicApiTest {
     void additionsAreRecorded() throws IOException {
         Promise recorded = Promise.read(RECORDED);
         var roots = new ArrayList<>(recorded.types().keySet().stream().map(LIBRARY::type).filter(Objects::nonNull).toList());
-        for (String name : listed()) roots.addAll(LIBRARY.typesIn(name).stream().filter(PublicApiTest::isShipped).toList());
+        for (String name : listed()) {
+            if (LIBRARY.type(name) != null) roots.add(LIBRARY.type(name));
+            else roots.addAll(LIBRARY.typesIn(name).stream().filter(PublicApiTest::isShipped).toList());
+        }
         Promise today = Promise.of(LIBRARY, roots);
         assertEquals(List.of(), today.unneeded(recorded, LIBRARY, String.join("\n", readByUsers())),
                 "no lesson, manual page or promised signature uses these new public types; move them to an internal package, or hide them");
@@ -60,6 +66,22 @@ class PublicApiTest {
         assertEquals(new TreeSet<>(), imported, "add these packages to the table in docs/library.md, then run " + ADD);
     }
 
+    @Test @DisplayName("covers what new-exercise writes, and what the manual tells the author of a check to use")
+    void authorsTypesAreRecorded() throws IOException {
+        var used = new TreeSet<String>();
+        IMPORTED_TYPE.matcher(Files.readString(ROOT.resolve("tools/templates/exercise/exercise.java"))).results()
+                .forEach(found -> used.add(found.group(1)));
+        for (String page : List.of("exercises.md", "own-course.md")) {
+            for (var found : NAMED_TYPE.matcher(Files.readString(ROOT.resolve("docs").resolve(page))).results().toList()) {
+                FOR_AUTHORS.stream().map(place -> LIBRARY.type(place + "." + found.group(1))).filter(Objects::nonNull)
+                        .filter(PublicApiTest::isShipped).forEach(type -> used.add(type.toString()));
+            }
+        }
+        assertTrue(used.containsAll(List.of("distsys.judge.grade.Violation", "distsys.exercise.DenseFaults")), "the types were not found");
+        used.removeAll(Promise.read(RECORDED).types().keySet());
+        assertEquals(new TreeSet<>(), used, "add these types to the second table in docs/library.md, then run " + ADD);
+    }
+
     /** The default imports, the lessons and the manual, without its pages on internals. */
     private static List<String> readByUsers() throws IOException {
         var texts = new ArrayList<>(Imports.lines());
@@ -71,7 +93,7 @@ class PublicApiTest {
         return texts;
     }
 
-    /** The packages in the manual's table, whose rows are {@code | `distsys.algo` | `.clock`, `.raft` |}. */
+    /** The packages and types in the manual's tables, whose rows are {@code | `distsys.algo` | `.clock`, `.raft` |}. */
     private static SortedSet<String> listed() throws IOException {
         String section = Files.readString(ROOT.resolve("docs/library.md")).split("## The public API\n")[1].split("\n## ")[0];
         var packages = new TreeSet<String>();
