@@ -688,6 +688,11 @@ service.call("SET", "order", "tea")
 // you need. If you have `redis-cli`, `service.redisCli()` gives you the line to paste into a terminal. (`APPEND` must return the new
 // length, so it sends a `Get` first, and you will see two log entries.)
 //
+// A Redis library, unlike Ann, does not number its requests. If a server stalls for five seconds, redis-py and go-redis silently send the
+// command again, and the server numbers it as a new one. An `APPEND` that the server had already begun is then applied twice, although
+// your store is correct: a session can detect a duplicate only if it begins at the client that retries.
+// [The manual](../../docs/serve.md#clients-that-resend) says how to turn those retries off.
+//
 // #### Kill the leader
 //
 // `kill` ends a process immediately, like `kill -9`, so it cannot save anything or warn the others. Will the order survive?

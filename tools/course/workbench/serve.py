@@ -89,6 +89,8 @@ def refuse_conflicts(options: argparse.Namespace) -> None:
 
 def sources(named: list[str]) -> list[str]:
     for name in named:
+        if Path(name).is_dir():
+            raise Failure(f"serve: {name} is a folder; name the notebook or the Java files in it.", NO)
         if not Path(name).is_file():
             raise Failure(f"serve: there is no file {name}.", NO)
     found = named or [os.path.relpath(lab) for lab in sorted(DESK.glob("[0-9]*/60-lab-kv.ipynb"))[:1]]

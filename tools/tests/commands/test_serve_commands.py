@@ -26,7 +26,8 @@ def await_line(child, pattern):
 class Serve(CommandTest):
     def call(self, port, *command):
         with socket.create_connection(("127.0.0.1", port)) as connection:
-            for words in (("AUTH", self.read("desk/service/password")), command):
+            patient = ("CLIENT", "SETINFO", "LIB-NAME", "distsys-notebook")  # an election on a busy machine may take over 4 s
+            for words in (("AUTH", self.read("desk/service/password")), patient, command):
                 connection.sendall((f"*{len(words)}\r\n" + "".join(f"${len(word)}\r\n{word}\r\n" for word in words)).encode())
             connection.shutdown(socket.SHUT_WR)
             with connection.makefile() as replies:
@@ -61,10 +62,23 @@ class Serve(CommandTest):
         self.assertIn("Linearizable: 2 operations", self.course("serve", "--check").stdout)
         self.course("serve", "--page", "run.html", "--election", "1")
         self.assertIn("wins the election", self.read("run.html"))
+        self.serve_with_a_damaged_server()
         self.course("serve", "--reset")
         self.assertIn("there is no recording", self.course("serve", "--check", code=2).stderr)
 
+    def serve_with_a_damaged_server(self):
+        os.truncate(self.folder / "desk/service/n0/disk", 30)
+        with subprocess.Popen([self.program, "serve"], cwd=self.folder, env=self.variables, encoding="utf-8",
+                              stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT) as child:
+            try:
+                await_line(child, "n0 stopped: .* cannot rejoin")
+                port = int(await_line(child, r"redis-cli -p (\d+)")[1])
+                self.assertEqual(self.call(port, "GET", "order"), "tea")
+            finally:
+                child.send_signal(signal.SIGINT)
+
     def test_wrong_use_gets_a_sentence(self):
         self.assertIn("lab 60 is not on your desk", self.course("serve", code=1).stderr)
+        self.assertIn("is a folder", self.course("serve", ".", code=1).stderr)
         self.assertIn("HOST:PORT", self.course("serve", "--id", "n0", "--peers", "a,b", code=64).stderr)
         self.assertIn("must not forget its votes", self.course("serve", "--id", "n0", "--reset", code=64).stderr)

@@ -89,7 +89,8 @@ final class ServeCommand {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(servers)));
         out.println("It is for learning, not for data that matters. Its files are in " + folder.path() + ".");
         servers.servers().forEach(server -> out.println("  " + servers.status(server)));
-        out.println("In another terminal, try:\n  " + servers.redisCli(servers.servers().getFirst()) + " SET order tea");
+        int first = servers.running().stream().findFirst().orElse(servers.servers().getFirst());
+        out.println("In another terminal, try:\n  " + servers.redisCli(first) + " SET order tea");
         out.println("Kill a server with kill -9 PROCESS, and press Enter here to start it again. Ctrl-C stops the service.");
         servers.listen(out::println);
         var keyboard = new BufferedReader(new InputStreamReader(System.in, UTF_8));

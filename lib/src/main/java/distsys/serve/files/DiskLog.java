@@ -20,6 +20,9 @@ import java.util.TreeMap;
  * A server's durable state: one record with all of it, then one with the changes of each commit. The
  * file is rewritten at each start and whenever it has doubled, so the bytes that are written per
  * change do not grow with the state.
+ *
+ * <p>Zeros are made durable before a record is written over them. So a crash can tear the last
+ * record, but the file always goes on beyond it, and one that does not has been cut short.
  */
 public final class DiskLog implements Closeable {
 
@@ -34,6 +37,8 @@ public final class DiskLog implements Closeable {
     private static final int FULL = Buffer.MAX_FRAME / 4;
     private static final int MIN_GROWTH = 4 << 20;
     private static final int PREALLOCATION = 256 << 10;
+    /** Begins the first record. Older files begin with their number of starts, and a crash could leave them without zeros. */
+    private static final int ALWAYS_PADDED = 0;
 
     private final Path path;
     private final KnownTypes types;
@@ -69,15 +74,17 @@ public final class DiskLog implements Closeable {
             // The first record was forced before the file got its name, so no crash can tear it.
             if (in == null) throw new IOException("damaged at byte 0");
             starts = Buffer.readUpTo(in, Integer.MAX_VALUE);
+            boolean isPadded = starts == ALWAYS_PADDED;
+            if (isPadded) starts = Buffer.readUpTo(in, Integer.MAX_VALUE);
             for (; in != null; in = records.next()) {
                 while (in.hasRemaining()) {
                     String key = Buffer.readText(in);
                     put(key, decoder.value(in, values.get(key)));
                 }
             }
+            if (isPadded && records.endsEarly()) throw new IOException("shorter than it was written");
         } catch (IOException damage) {
-            throw new IOException(path + " is " + damage.getMessage() + ", so this server cannot rejoin; "
-                    + ServiceFolder.START_OVER, damage);
+            throw new IOException(path + " is " + damage.getMessage() + ", so this server " + ServiceFolder.CANNOT_REJOIN, damage);
         } catch (IllegalArgumentException mismatch) {
             throw new IOException(path + " was written by other code (" + mismatch.getMessage()
                     + "); go back to that code, or " + ServiceFolder.START_OVER, mismatch);
@@ -125,13 +132,15 @@ public final class DiskLog implements Closeable {
     private void append() throws IOException {
         ByteBuffer record = Records.frame(buffer.view());
         buffer.clear();
-        Records.write(file, record, size);
-        size += record.limit();
-        if (size > allocated) {
-            // fdatasync must also write the file's size if that has changed (man 2 fdatasync).
-            Records.write(file, ByteBuffer.allocate(PREALLOCATION), size);
-            allocated = size + PREALLOCATION;
+        long end = size + record.limit();
+        if (end + Records.OVERHEAD > allocated) {
+            // In large steps, since fdatasync must also write a size that has changed (man 2 fdatasync).
+            Records.write(file, ByteBuffer.allocate(PREALLOCATION), end);
+            allocated = end + PREALLOCATION;
+            if (size > 0) force.force(file);        // a draft gets its name only after the force below
         }
+        Records.write(file, record, size);
+        size = end;
         force.force(file);
     }
 
@@ -142,7 +151,7 @@ public final class DiskLog implements Closeable {
                 StandardOpenOption.TRUNCATE_EXISTING);
         size = 0;
         allocated = 0;
-        encoder = new Encoder(types, buffer.number(starts));
+        encoder = new Encoder(types, buffer.number(ALWAYS_PADDED).number(starts));
         values.forEach((key, value) -> {
             buffer.text(key);
             encoder.value(value, null);

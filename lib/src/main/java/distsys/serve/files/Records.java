@@ -20,9 +20,12 @@ public final class Records {
     private static final int HEADER_SUM_AT = 9;
     private static final int HEADER = 13;
     private static final int SECTOR = 512;
+    /** The bytes of a record that has no payload. */
+    static final int OVERHEAD = HEADER + 1;
 
     private final ByteBuffer file;
     private int position;
+    private boolean endsEarly;
 
     public Records(ByteBuffer file) {
         this.file = file;
@@ -55,7 +58,8 @@ public final class Records {
         boolean hasHeader = hasHeaderAt(position);
         int length = hasHeader ? file.getInt(position + LENGTH_AT) : 0;
         long end = (long) position + HEADER + length + 1;
-        if (end > file.limit()) return null;
+        endsEarly = end > file.limit();
+        if (endsEarly) return null;
         ByteBuffer payload = file.slice(position + HEADER, length);
         if (hasHeader && file.get((int) end - 1) == MARKER
                 && checksum(payload.slice()) == file.getInt(position + PAYLOAD_SUM_AT)) {
@@ -64,6 +68,11 @@ public final class Records {
         }
         if (hasUnwrittenPart((int) end) && !hasHeaderFrom((int) end)) return null;
         throw new IOException("damaged at byte " + Plural.number(position));
+    }
+
+    /** After {@link #next} has returned null: whether the file ends inside a record, or has no room for an empty one. */
+    boolean endsEarly() {
+        return endsEarly;
     }
 
     private boolean hasHeaderAt(int at) {

@@ -27,6 +27,8 @@ import java.util.stream.Stream;
 public record ServiceFolder(Path path) {
 
     static final String START_OVER = "erase the whole cluster's data with --reset";
+    /** Ends the sentence about a server whose data is lost, and by which the launcher knows to go on without it. */
+    public static final String CANNOT_REJOIN = "cannot rejoin; the cluster serves while a majority is intact, or you can " + START_OVER;
     /** Marks the folder as ours. Whoever runs the whole cluster locks this file. */
     private static final String MARK = "distsys-service";
     private static final String LOCAL = ", local";
@@ -140,7 +142,7 @@ public record ServiceFolder(Path path) {
     public DiskLog openDisk(int index, KnownTypes types, DiskLog.Force force) throws IOException {
         Path disk = server(index).resolve("disk");
         if (Files.exists(joined(index)) && !Files.exists(disk)) {
-            throw new IOException(disk + " is gone, and a server that has forgotten its votes cannot rejoin; " + START_OVER);
+            throw new IOException(disk + " is gone, and a server that has forgotten its votes " + CANNOT_REJOIN);
         }
         return new DiskLog(disk, types, force);
     }

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 /** Just enough of a Redis client for cells, which must work where no Redis is installed. */
 public final class RedisClient implements Closeable {
 
-    /** Longer than the server's own timeout for the two calls of an APPEND. */
+    /** Longer than the server's own timeout. */
     private static final int TIMEOUT_MILLIS = 30_000;
 
     /** @param type the first byte of the reply: '+', '-', ':', '$' or '*'. The text is null for a missing value */
@@ -46,6 +46,7 @@ public final class RedisClient implements Closeable {
             in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
             Reply reply = call("AUTH", password);
             if (reply.isError()) throw new IOException(reply.text());
+            call("CLIENT", "SETINFO", "LIB-NAME", Resp.OWN_CLIENT);
         } catch (IOException failed) {
             socket.close();
             throw failed;

@@ -68,7 +68,7 @@ public final class Supervisor implements Closeable {
     }
 
     /**
-     * Prepares the folder, and starts a whole cluster or one server of it.
+     * Prepares the folder, and starts a whole cluster or one server of it. A damaged minority stays down.
      *
      * @throws IOException with a sentence; no process is left running then
      */
@@ -80,7 +80,7 @@ public final class Supervisor implements Closeable {
             Secrets.create(folder);
             program.save(folder);
             for (Config config : servers) supervisor.configure(config, servers.size() > 1);
-            supervisor.start(supervisor.servers());
+            supervisor.start(supervisor.servers(), (servers.size() - 1) / 2);
             return supervisor;
         } catch (IOException | InterruptedException | RuntimeException | Error problem) {
             supervisor.close();
@@ -123,7 +123,12 @@ public final class Supervisor implements Closeable {
     }
 
     /** Starts those of these servers that are down, and waits until their nodes have started. */
-    public synchronized void start(List<Integer> servers) throws IOException, InterruptedException {
+    public void start(List<Integer> servers) throws IOException, InterruptedException {
+        start(servers, 0);
+    }
+
+    /** @param spare how many of them may stay down because their data is lost */
+    private synchronized void start(List<Integer> servers, int spare) throws IOException, InterruptedException {
         if (isClosed) throw new IOException("this service has been stopped; start a new one");
         var started = new ArrayList<Child>();
         for (int index : servers) {
@@ -131,6 +136,8 @@ public final class Supervisor implements Closeable {
         }
         await(START_TIMEOUT, () -> started.stream().allMatch(child -> child.isReady || child.hasEnded));
         for (Child child : started) {
+            boolean isLost = child.failure != null && child.failure.endsWith(ServiceFolder.CANNOT_REJOIN);
+            if (isLost && spare-- > 0) continue;
             if (!child.isReady) throw new IOException(Objects.requireNonNullElse(child.failure, "a server did not start"));
         }
     }

@@ -83,6 +83,7 @@ final class Clients {
             if (key.isWritable()) withReply.add(this);
             try {
                 isAtEnd |= socket.read(input) < 0;
+                if (isAtEnd) conversation.hangUp();
                 takeCommand();
             } catch (IOException gone) {
                 close();
@@ -135,6 +136,7 @@ final class Clients {
         }
 
         private void close() {
+            conversation.hangUp();
             connections.remove(this);
             Sockets.close(socket);
         }

@@ -9,6 +9,7 @@ import distsys.algo.replica.Calls.Get;
 import distsys.algo.replica.Calls.Put;
 import distsys.algo.replica.Calls.Value;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -22,14 +23,27 @@ final class Conversation {
     private static final String OK = "+OK";
     private static final String NO_AUTH = "-NOAUTH Authentication required: set REDISCLI_AUTH from the service's password file.";
     private static final String WRONG_PASSWORD = "-WRONGPASS invalid username-password pair";
-    private static final String TIMEOUT = "-TIMEOUT no reply in 10 s (is a majority running?); a write may still take effect";
+    private static final String NO_TRANSACTIONS = "this store has no transactions, so none of these commands will run;"
+            + " send them without MULTI (in redis-py: pipeline(transaction=False))";
+    /** ioredis sends no other command until it reads {@code loading:0}: _readyCheck in its lib/Redis.ts. */
+    private static final String INFO = String.join("\r\n", "# Server", "server_name:distsys", "redis_mode:standalone", "",
+            "# Persistence", "loading:0", "", "# Replication", "role:master", "");
+    /** For a whole command. After 5 s, redis-py 8 and go-redis 9 silently resend it: their _defaults.py and options.go. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(4);
+    /** For our own client, which never resends. */
+    private static final Duration LONG_TIMEOUT = Duration.ofSeconds(10);
+    /** A client that stops sending any sooner has not given up. It may still be reading, as {@code nc} is. */
+    private static final Duration LEAST_PATIENCE = Duration.ofSeconds(1);
 
-    /** The replicated store. */
+    /** The replicated store. Times are in nanoseconds since the server's start. */
     interface Store {
-        /** Passes the answer to {@code then} later, or an empty one if none has come in time. */
-        void call(Call call, Consumer<Optional<Answer>> then);
+        /** Passes the answer to {@code then} later, or an empty one at the deadline. A call never begins after its deadline. */
+        void call(Call call, long deadline, Consumer<Optional<Answer>> then);
 
         boolean isFull();
+
+        /** The earliest time at which the input that is being handled can have arrived. After a pause, that is long ago. */
+        long inputTime();
     }
 
     private final Store store;
@@ -37,7 +51,13 @@ final class Conversation {
     private final Consumer<String> replies;
     private boolean isAuthenticated;
     private boolean isOver;
+    private boolean hasHungUp;
+    private boolean hasTimedOut;
+    private boolean isInTransaction;
     private int protocol = 2;
+    private Duration timeout = TIMEOUT;
+    /** When the command in progress may have arrived. */
+    private long began;
 
     /** @param replies gets exactly one per command, without its final line end */
     Conversation(Store store, String password, Consumer<String> replies) {
@@ -60,20 +80,38 @@ final class Conversation {
         replies.accept(lastReply);
     }
 
+    /** The client has closed its side of the connection. */
+    void hangUp() {
+        hasHungUp = true;
+    }
+
     void execute(List<String> words) {
+        began = store.inputTime();
         String command = words.isEmpty() ? "" : words.getFirst().toUpperCase(Locale.ROOT);
         List<String> arguments = words.isEmpty() ? words : words.subList(1, words.size());
         switch (command) {
             case "AUTH" -> replies.accept(authenticate(arguments) ? OK : WRONG_PASSWORD);
             case "HELLO" -> replies.accept(hello(arguments));
             case "QUIT" -> end(OK);
-            // Libraries send a whole transaction at once, and its commands must not run one by one.
-            case "MULTI" -> end("-ERR this store has no transactions");
             default -> {
-                if (isAuthenticated) execute(command, arguments);
-                else replies.accept(NO_AUTH);
+                if (!isAuthenticated) replies.accept(NO_AUTH);
+                else if (isInTransaction || command.equals("MULTI")) replies.accept(refuseTransaction(command));
+                else execute(command, arguments);
             }
         }
+    }
+
+    /**
+     * Libraries send a whole transaction at once, and its commands must not run one by one. This is how Redis refuses commands that it
+     * cannot queue, so every client can show why: https://redis.io/docs/latest/develop/using-commands/transactions/.
+     */
+    private String refuseTransaction(String command) {
+        isInTransaction = !command.equals("EXEC") && !command.equals("DISCARD");
+        return switch (command) {
+            case "MULTI", "DISCARD" -> OK;
+            case "EXEC" -> "-EXECABORT " + NO_TRANSACTIONS;
+            default -> "-ERR " + NO_TRANSACTIONS;
+        };
     }
 
     private void execute(String command, List<String> arguments) {
@@ -90,13 +128,19 @@ final class Conversation {
     }
 
     /** Client libraries send these when they connect. */
-    private static String withoutStore(String command, List<String> arguments) {
+    private String withoutStore(String command, List<String> arguments) {
         String first = arguments.isEmpty() ? "" : arguments.getFirst();
         if (command.equals("PING") && arguments.size() <= 1) return arguments.isEmpty() ? "+PONG" : Resp.bulk(first);
         if (command.equals("SELECT") && first.equals("0")) return OK;
-        if (command.equals("CLIENT") && first.matches("(?i)SETINFO|SETNAME")) return OK;
-        String problem = command.matches("GET|SET|APPEND") ? "wrong number of arguments" : "unknown command";
-        return "-ERR " + problem + "; this store has only GET key, SET key value and APPEND key value";
+        if (command.equals("INFO")) return Resp.bulk(INFO);
+        if (command.equals("CLIENT") && first.matches("(?i)SETINFO|SETNAME")) {
+            if (arguments.getLast().equals(Resp.OWN_CLIENT)) timeout = LONG_TIMEOUT;
+            return OK;
+        }
+        // A line break would end the reply.
+        String name = "'" + command.substring(0, Math.min(command.length(), 40)).replaceAll("[^ -~]", "?") + "'";
+        String problem = command.matches("GET|SET|APPEND") ? "wrong number of arguments for " : "unknown command ";
+        return "-ERR " + problem + name + "; this store has only GET key, SET key value and APPEND key value";
     }
 
     /** Redis returns the new length, which lab 60's {@code Done()} does not have, so this reads first. */
@@ -104,14 +148,25 @@ final class Conversation {
         read(key, old -> {
             int length = old.length() + text.length();
             if (length > MAX_VALUE) replies.accept("-ERR a value may have at most 64 KB");
+            else if (hasGivenUp()) replies.accept("-ERR the connection was closed, so nothing was appended");
             else write(new Append(key, text), ":" + length);
         });
     }
 
+    /** Such a client may be resending the command, or its whole pipeline, on a new connection. */
+    private boolean hasGivenUp() {
+        return hasHungUp && timeout.equals(TIMEOUT) && (hasTimedOut || store.inputTime() - began > LEAST_PATIENCE.toNanos());
+    }
+
+    private String timedOut(String outcome) {
+        hasTimedOut = true;
+        return "-TIMEOUT no reply in " + timeout.toSeconds() + " s (is a majority running?); " + outcome;
+    }
+
     private void read(String key, Consumer<String> then) {
-        store.call(new Get(key), answer -> {
+        store.call(new Get(key), began + timeout.toNanos(), answer -> {
             switch (answer.orElse(null)) {
-                case null -> replies.accept(TIMEOUT);
+                case null -> replies.accept(timedOut("nothing was written"));
                 case Value(String value) -> then.accept(value == null ? "" : value);
                 default -> replies.accept("-ERR the store answered a Get without a Value");
             }
@@ -123,7 +178,8 @@ final class Conversation {
             replies.accept("-OOM this server's log and snapshot exceed 16 MB, so it takes no more writes");
             return;
         }
-        store.call(call, answer -> replies.accept(answer.isPresent() ? reply : TIMEOUT));
+        store.call(call, began + timeout.toNanos(),
+                answer -> replies.accept(answer.isPresent() ? reply : timedOut("the write may still take effect")));
     }
 
     /** {@code [username] password}: https://redis.io/commands/auth/. */

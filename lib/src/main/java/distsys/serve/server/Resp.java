@@ -15,6 +15,8 @@ public final class Resp {
 
     /** In bytes, with the framing. */
     static final int MAX_COMMAND = 16 << 10;
+    /** The library name by which a server knows that a client never resends. */
+    public static final String OWN_CLIENT = "distsys-notebook";
     private static final int MAX_DIGITS = 10;
     private static final int INCOMPLETE = -1;
 

@@ -62,6 +62,8 @@ final class Server extends Host implements Peers.Listener, Sessions.Network, Con
     private final long born;
     /** The stamp at which {@link #elapsed} was 0. */
     private long epoch;
+    /** When the last two polls began. What the latest one finds was not there before the previous one. */
+    private long latestPoll, previousPoll;
     private boolean isStarted;
 
     /** @param reports gets "ready" once the node has started, and then lines that can follow its name */
@@ -119,6 +121,8 @@ final class Server extends Host implements Peers.Listener, Sessions.Network, Con
 
     /** Returns the time up to which messages have been looked for. */
     private long poll(long patience) throws IOException {
+        previousPoll = latestPoll;
+        latestPoll = elapsed();
         long wait = Math.min(patience, Math.ceilDiv(timers.nextDue() - elapsed(), 1_000_000));
         boolean hasWork = !local.isEmpty() || clients.hasInput() || isStarted && sessions.hasWork();
         if (wait <= 0 || hasWork) selector.selectNow();
@@ -190,8 +194,12 @@ final class Server extends Host implements Peers.Listener, Sessions.Network, Con
         return peers.reaches(server);
     }
 
-    @Override public void call(Call call, Consumer<Optional<Answer>> then) {
-        sessions.call(call, elapsed(), then);
+    @Override public void call(Call call, long deadline, Consumer<Optional<Answer>> then) {
+        sessions.call(call, deadline, then);
+    }
+
+    @Override public long inputTime() {
+        return previousPoll;
     }
 
     @Override public boolean isFull() {

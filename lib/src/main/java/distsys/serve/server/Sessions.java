@@ -27,7 +27,6 @@ import java.util.stream.IntStream;
  */
 final class Sessions {
 
-    private static final long TIMEOUT = Duration.ofSeconds(10).toNanos();
     /** This and the next are on the node's clock, like the election that they wait for. */
     private static final long RETRY = Duration.ofMillis(300).toNanos();
     private static final long BACKOFF = Duration.ofMillis(40).toNanos();
@@ -70,11 +69,11 @@ final class Sessions {
         for (int i = 0; i < Ids.SESSIONS; i++) idle.add(new Session(Ids.client(config.index(), start, i)));
     }
 
-    /** The request is sent in the next {@link #advance}. */
-    void call(Call call, long now, Consumer<Optional<Answer>> then) {
+    /** The request is sent in the next {@link #advance}, unless its deadline has passed by then. */
+    void call(Call call, long deadline, Consumer<Optional<Answer>> then) {
         // Only callers that have hung up can make the queue this long.
         if (waiting.size() == MAX_WAITING) waiting.remove().then().accept(Optional.empty());
-        waiting.add(new Caller(call, now + TIMEOUT, then));
+        waiting.add(new Caller(call, deadline, then));
     }
 
     void receive(Packet packet, long now) {
@@ -93,7 +92,11 @@ final class Sessions {
 
     /** Sends the requests that are new or due again, and reports timeouts. */
     void advance(long now) {
-        while (!waiting.isEmpty() && waiting.peek().deadline() <= now) waiting.remove().then().accept(Optional.empty());
+        for (int left = waiting.size(); left > 0; left--) {
+            Caller caller = waiting.remove();
+            if (caller.deadline() <= now) caller.then().accept(Optional.empty());
+            else waiting.add(caller);
+        }
         for (Session session : busy.values()) {
             if (session.caller != null && session.caller.deadline() <= now) {
                 session.caller.then().accept(Optional.empty());

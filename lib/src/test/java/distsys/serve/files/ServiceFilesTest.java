@@ -14,6 +14,8 @@ import distsys.algo.replica.Calls.Get;
 import distsys.algo.replica.Calls.Put;
 import distsys.model.NodeId;
 import distsys.serve.Fuzz;
+import distsys.serve.wire.Buffer;
+import distsys.serve.wire.Encoder;
 import distsys.serve.wire.Ids;
 import distsys.serve.wire.KnownTypes;
 import distsys.serve.wire.Packet;
@@ -21,6 +23,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -70,14 +73,45 @@ class ServiceFilesTest {
     @Test void dropsALastRecordThatIsTornAnywhere() throws IOException {
         byte[] whole = written("old", "new");
         for (int end = written("old").length; end < whole.length; end++) {
-            assertEquals("old", recover(Arrays.copyOf(whole, end)));
             assertEquals("old", recover(Arrays.copyOf(Arrays.copyOf(whole, end), 4096)));
         }
-        assertEquals("new", recover(whole));
+        assertEquals("new", recover(Arrays.copyOf(whole, 4096)));
+    }
+
+    @Test void aFileThatIsCutShortAnywhereIsNotTakenForATornOne() throws IOException {
+        byte[] whole = written("old", "\0".repeat(20), "new");
+        for (int end = 0; end <= whole.length; end++) {
+            byte[] cut = Arrays.copyOf(whole, end);
+            refuses("cannot rejoin", () -> recover(cut));
+        }
+    }
+
+    @Test void theFileHasDurableRoomForEachRecordBeforeItIsWritten() throws IOException {
+        var forced = new ArrayList<byte[]>();
+        Path disk = place.resolve("disk");
+        try (var log = new DiskLog(disk, TYPES, _ -> forced.add(Files.exists(disk) ? Files.readAllBytes(disk) : null))) {
+            log.commit(Map.of("key", "x".repeat(300_000)));
+        }
+        assertEquals(3, forced.size());
+        assertEquals(forced.get(1).length, forced.get(2).length);
+        assertEquals(null, recover(forced.get(1)));
+    }
+
+    /** Release 3186a976 wrote a record first and its zeros afterwards. */
+    @Test void aFileOfAnEarlierReleaseMayEndInsideItsLastRecord() throws IOException {
+        var first = new Buffer().number(7).text("key");
+        new Encoder(TYPES, first).value("old", null);
+        byte[] record = Records.frame(first.view()).array();
+        byte[] torn = Arrays.copyOf(record, record.length + 20);
+        System.arraycopy(record, 0, torn, record.length, 20);
+        assertEquals("old", recover(torn));
+        try (DiskLog log = open()) {
+            assertEquals(9, log.starts());
+        }
     }
 
     @Test void anUnwrittenSectorIsATearOnlyInTheLastRecord() throws IOException {
-        byte[] last = written("old", "x".repeat(2_000));
+        byte[] last = Arrays.copyOf(written("old", "x".repeat(2_000)), 4096);
         Arrays.fill(last, 512, 1024, (byte) 0);
         assertEquals("old", recover(last));
         byte[] middle = written("old", "x".repeat(2_000), "new");

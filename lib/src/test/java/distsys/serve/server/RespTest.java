@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import distsys.algo.replica.Calls;
 import distsys.algo.replica.Calls.Answer;
 import distsys.algo.replica.Calls.Call;
 import distsys.algo.replica.Calls.ClientReply;
@@ -41,14 +42,23 @@ class RespTest {
     private final Deque<String> replies = new ArrayDeque<>();
     private Optional<Answer> answer = Optional.of(new Value(""));
     private boolean isFull;
+    private long now;
+    private final List<Long> deadlines = new ArrayList<>();
+    private Runnable whileWaiting = () -> { };
     private final Conversation.Store store = new Conversation.Store() {
-        @Override public void call(Call call, Consumer<Optional<Answer>> then) {
+        @Override public void call(Call call, long deadline, Consumer<Optional<Answer>> then) {
             calls.add(call);
+            deadlines.add(Duration.ofNanos(deadline).toSeconds());
+            whileWaiting.run();
             then.accept(answer);
         }
 
         @Override public boolean isFull() {
             return isFull;
+        }
+
+        @Override public long inputTime() {
+            return now;
         }
     };
     private final Conversation conversation = new Conversation(store, "secret", replies::add);
@@ -75,8 +85,9 @@ class RespTest {
         expect("HELLO 4", "-NOPROTO");
         expect("HELLO 3 SETNAME me AUTH default secret", "%7");
         expect("get k", "_");
-        expect("SET k v NX", "-ERR wrong number");
-        expect("DEL k", "-ERR unknown command");
+        expect("SET k v NX", "-ERR wrong number of arguments for 'SET'");
+        expect("del k", "-ERR unknown command 'DEL'");
+        expect("a\r\n+OK", "-ERR unknown command 'A??+OK'");
         answer = Optional.of(new Value("x".repeat(64 << 10)));
         expect("APPEND k v", "-ERR a value may have");
         answer = Optional.empty();
@@ -84,6 +95,50 @@ class RespTest {
         isFull = true;
         expect("SET k v", "-OOM");
         assertEquals(List.of(new Get("k"), new Get("k"), new Get("k"), new Put("k", "v")), calls);
+    }
+
+    @Test void tellsIoredisThatItIsReady() {
+        expect("AUTH secret", "+OK");
+        conversation.execute(List.of("info"));
+        assertTrue(replies.remove().matches("(?s)\\$\\d+\r\n.*\r\nloading:0\r\n.*"));
+    }
+
+    @Test void refusesATransactionWholeAndThenGoesOn() {
+        expect("AUTH secret", "+OK");
+        expect("MULTI", "+OK");
+        expect("SET k lost", "-ERR this store has no transactions");
+        expect("EXEC", "-EXECABORT this store has no transactions");
+        expect("MULTI", "+OK");
+        expect("DISCARD", "+OK");
+        expect("SET k v", "+OK");
+        assertEquals(List.of(new Put("k", "v")), calls);
+    }
+
+    @Test void bothCallsOfAnAppendEndBeforeALibraryWouldResend() {
+        whileWaiting = () -> now += Duration.ofSeconds(3).toNanos();
+        expect("AUTH secret", "+OK");
+        expect("APPEND k v", ":1");
+        expect("CLIENT SETINFO LIB-NAME " + Resp.OWN_CLIENT, "+OK");
+        expect("GET k", "$-1");
+        assertEquals(List.of(4L, 4L, 6L + 10), deadlines);
+    }
+
+    @Test void appendsNothingForAClientThatHasGivenUp() {
+        expect("AUTH secret", "+OK");
+        conversation.hangUp();
+        expect("APPEND k v", ":1");
+        whileWaiting = () -> now += Duration.ofSeconds(2).toNanos();
+        expect("APPEND k w", "-ERR the connection was closed");
+        assertEquals(List.of(new Get("k"), new Calls.Append("k", "v"), new Get("k")), calls);
+    }
+
+    @Test void norLaterInAPipelineThatHasTimedOut() {
+        expect("AUTH secret", "+OK");
+        answer = Optional.empty();
+        expect("GET k", "-TIMEOUT");
+        conversation.hangUp();
+        answer = Optional.of(new Value(""));
+        expect("APPEND k v", "-ERR the connection was closed");
     }
 
     @Test void waitsForAWholeCommandAndRefusesOtherInputAtOnce() throws IOException {
@@ -124,14 +179,22 @@ class RespTest {
             }
         });
         long late = Duration.ofSeconds(10).toNanos();
-        sessions.call(new Get("k"), 0, results::add);
-        sessions.advance(0);
         sessions.call(new Get("k"), late, results::add);
+        sessions.advance(0);
+        sessions.call(new Get("k"), 2 * late, results::add);
         sessions.advance(late);
         sessions.receive(new Packet(NodeId.of(2), Ids.client(0, 2, 0), 0, 0, 0, new ClientReply(1, new Value("late"))), late);
-        sessions.call(new Get("k"), late, results::add);
+        sessions.call(new Get("k"), 2 * late, results::add);
         sessions.advance(late);
         assertEquals(List.of("c0.2.0 #1 to n0", "c0.2.0 #1 to n2", "c0.2.1 #1 to n2", "c0.2.0 #2 to n2"), sent);
         assertEquals(List.of(Optional.empty()), results);
+
+        // As after a pause, during which the client has given up.
+        sent.clear();
+        sessions.call(new Get("k"), 2 * late, results::add);
+        sessions.call(new Put("k", "too late"), late, results::add);
+        sessions.advance(late);
+        assertEquals(List.of("c0.2.2 #1 to n2"), sent);
+        assertEquals(List.of(Optional.empty(), Optional.empty()), results);
     }
 }

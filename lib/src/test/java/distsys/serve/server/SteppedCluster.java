@@ -102,9 +102,10 @@ public final class SteppedCluster implements Closeable {
         return serve(() -> {
             try (var socket = new Socket(Config.LOOPBACK, configs.get(index).port())) {
                 socket.getOutputStream().write(RedisClient.encode("AUTH", Secrets.password(folder)));
+                socket.getOutputStream().write(RedisClient.encode("CLIENT", "SETINFO", "LIB-NAME", Resp.OWN_CLIENT));
                 for (String command : commands) socket.getOutputStream().write(RedisClient.encode(command.split(" ")));
                 socket.shutdownOutput();
-                return new String(socket.getInputStream().readAllBytes(), UTF_8).lines().skip(1).toList();
+                return new String(socket.getInputStream().readAllBytes(), UTF_8).lines().skip(2).toList();
             }
         });
     }
