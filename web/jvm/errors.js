@@ -1,6 +1,7 @@
 // Java's exceptions are thrown as they are. JavaScript's own errors become Java's where they are caught, so the JDK's code needs no
 // null checks, and no code needs stack checks.
 import { construct } from './classes.js';
+import { withLines } from './lines.js';
 import { string } from './strings.js';
 
 /** The methods that have been translated. Number n is the JavaScript function `Jn_…`, which is how stack traces lead back to it. */
@@ -19,7 +20,7 @@ export function raise(name, message) {
 }
 
 // V8 writes "at Object.J12_… (eval at …, <anonymous>:3:5)", SpiderMonkey "J12_…@… > eval:3:5".
-// JavaScriptCore may leave out the position.
+// JavaScriptCore leaves out the position: see lines.js.
 const FRAME = /^(?:\s+at (?:\S+\.)?)?J(\d+)_[\w$]*(?![\w$.])(?:.*:(\d+):\d+\)?$)?/gm;
 
 /** Below the function `life` of threads.js are the frames of other threads. */
@@ -27,9 +28,12 @@ const THREAD_START = /^(?:\s+at )?life\b/m;
 
 /** The Java frames of a JavaScript error, innermost first. `line` is -1 where it is not known. */
 export function frames(error) {
+  let next = 0;
   return Array.from(error.stack.split(THREAD_START)[0].matchAll(FRAME), ([, number, line]) => {
     const { method, lines } = translated[number];
-    return { method, line: lines?.[line - 1] ?? -1 };
+    if (!error.recorded) return { method, line: lines?.[line - 1] ?? -1 };
+    // A method that overflows the stack on entry has no record yet.
+    return { method, line: error.recorded[next]?.method === method ? error.recorded[next++].line : -1 };
   }).filter(frame => !frame.method.owner.hidden);
 }
 
@@ -46,6 +50,6 @@ function converted(error) {
 export function caught(thrown) {
   if (thrown.$class) return thrown;
   const throwable = converted(thrown);
-  if (thrown.stack) throwable.backtrace = thrown;
+  if (thrown.stack) throwable.backtrace = withLines(thrown);
   return throwable;
 }

@@ -5,6 +5,7 @@ import { INITIALIZING, READY, allocator, arrayOf, findField, identifier, instanc
 import { BOXES, FINAL, OBJECT, STATIC, dotted, isWide, nameOf, s2, s4, signature, u2 } from './classfile.js';
 import { callSite } from './dynamic.js';
 import { switchAt } from './flow.js';
+import { dropsFrames } from './lines.js';
 import { multiply, shiftLeft, shiftRightUnsigned } from './longs.js';
 import { staysPlain } from './methods.js';
 import { intern } from './strings.js';
@@ -187,7 +188,7 @@ each(170, 'tl', t => {
   t.out += `switch(${value}){${special.map(([key, target]) => `case ${key}:${t.jump(target)}`).join('')}default:${t.jump(otherwise)}}`;
   t.ended = true;
 });
-each(172, KINDS, t => t.leave(`return(${t.take()})`));
+each(172, KINDS, t => t.leave(dropsFrames ? `return(u=${t.take()},u)` : `return(${t.take()})`));
 one(177, t => t.leave('return'));
 one(191, t => t.leave(`throw($nonNull(${t.take()}))`));
 

@@ -5,6 +5,7 @@
 // thread that is buried like this must wait until all above it have left plain code.
 import { call, named, selector, world } from './classes.js';
 import { REFUSAL, caught, raise } from './errors.js';
+import { records } from './lines.js';
 
 // JVMTI thread states, which Thread.getState decodes (jdk.internal.misc.VM.toThreadState).
 const RUNNABLE = 0x5, TERMINATED = 0x2, WAITING = 0x191, TIMED_WAITING = 0x1A1;
@@ -22,6 +23,7 @@ let loops = 0, turnBegan = performance.now(), nextGlance = 0, glancing = false, 
 
 class Thread {
   steps = null;       // its generator
+  record = null;      // while it is suspended: see lines.js
   suspended = false;  // not on the JavaScript stack
   blocked = false;
   permit = false;
@@ -75,12 +77,16 @@ function resume(thread) {
   buried.push(current);
   current = thread;
   thread.suspended = false;
+  const outer = records.top;
+  records.top = thread.record;
   try {
     thread.suspended = !thread.steps.next().done;
     if (thread.suspended && !thread.blocked) ready.push(thread);
     timeWorked();
   } finally {
     current = buried.pop();
+    thread.record = records.top;
+    records.top = outer;
   }
 }
 

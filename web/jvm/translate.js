@@ -8,6 +8,7 @@ import { STATIC, SYNCHRONIZED, isWide, signature } from './classfile.js';
 import { translated } from './errors.js';
 import { Flow, next } from './flow.js';
 import { INSTRUCTIONS } from './instructions.js';
+import { lacksPositions, recording, records } from './lines.js';
 
 /** What can change the value of an expression: nothing, a store into the local variable that it is, or any statement. */
 export const FIXED = 0, LOCAL = 1, PENDING = 2;
@@ -42,12 +43,25 @@ class Translation {
     return this.constants.get(object);
   }
 
-  /** Starts a new line of JavaScript, so that a stack trace can tell this instruction from others. */
-  place() {
-    if (!this.places) return '';
+  /** The line of Java that the current instruction belongs to. */
+  get line() {
     let line = 0, nearest = -1;
     for (const [start, number] of this.code.lines) if (start <= this.pc && start > nearest) [nearest, line] = [start, number];
-    return `\x01${this.places.push(line) - 1}\x02`;
+    return line;
+  }
+
+  /** Starts a new line of JavaScript, so that a stack trace can tell this instruction from others. */
+  place() { return this.places ? `\x01${this.places.push(this.line) - 1}\x02` : ''; }
+
+  get recordsLines() { return lacksPositions && this.places !== null; }
+
+  /** What is pending belongs to the line before, so it is evaluated first. */
+  recordLine() {
+    const { line } = this;
+    if (line === this.recordedLine) return;
+    this.settle();
+    this.out += `at.line=${line};`;
+    this.recordedLine = line;
   }
 
   /** The source of a reference that must not be null. A learner is told what HotSpot would tell them (JEP 358), with this `action`. */
@@ -121,9 +135,10 @@ class Translation {
   }
 
   translateBlock(block) {
-    Object.assign(this, { block, out: '', ended: false, temporaries: 0, stack: [] });
+    Object.assign(this, { block, out: '', ended: false, temporaries: 0, stack: [], recordedLine: null });
     block.stack.forEach((wide, i) => this.push(`s${i}`, wide, FIXED));
     for (this.pc = block.start; this.pc < block.end && !this.ended; this.pc = next(this.bytes, this.pc)) {
+      if (this.recordsLines) this.recordLine();
       INSTRUCTIONS[this.bytes[this.pc]](this);
     }
     if (!this.ended) {
@@ -159,6 +174,7 @@ class Translation {
       parameters.push(`l${slot}`);
       slot += isWide(type) ? 2 : 1;
     }
+    if (this.recordsLines) body = recording(body, this.constant(this.method), this.constant(records));
     if (lines) body = body.replace(PLACE, (_, index) => { lines.push(this.places[index]); return '\n'; });
     const variables = [isStatic ? 'u' : 'l0=this,u', ...names('l', this.code.locals).slice(slot), ...names('s', this.deepest),
       ...names('t', this.mostTemporaries)];

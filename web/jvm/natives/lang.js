@@ -3,6 +3,7 @@ import { arrayWith, cloneArray, copy, newArray, newReferences } from '../arrays.
 import { allocator, arrayOf, construct, isInstance, isSubtype, named, staticsOf } from '../classes.js';
 import { dotted } from '../classfile.js';
 import { frames, raise } from '../errors.js';
+import { withLines } from '../lines.js';
 import { string, stringOrNull } from '../strings.js';
 import { mirror } from './classes.js';
 import { implement, nothing } from './registry.js';
@@ -86,7 +87,7 @@ function element({ method: { owner, name }, line }) {
 
 implement('java/lang/Throwable', {
   'fillInStackTrace(I)'() {
-    this.backtrace = new Error();
+    this.backtrace = withLines(new Error());
     return this;
   },
 });

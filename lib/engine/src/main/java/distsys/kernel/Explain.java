@@ -187,6 +187,7 @@ final class Explain {
             String file = frame.getFileName();
             if (file == null || !file.startsWith("#") || lines.size() == FRAMES) continue;
             StackTraceElement original = Frames.original(frame);
+            if (original.getLineNumber() < 1) continue;         // JShell would translate an unknown line into the first
             String version = sources.version(original), snippet = version.isEmpty() ? file.substring(1) : version;
             String line = sources.line(file.substring(1), frame.getLineNumber(), original);
             if (line.isEmpty()) continue;
