@@ -36,8 +36,11 @@ record SparkHome(Path folder, Path classes, Path shelf, String classPath) {
         List<Path> jars = store.jars("spark-jars.txt");
         Path folder = store.folder().resolve(PLACE), links = Files.createDirectories(folder.resolve("jars"));
         for (Path jar : jars) {
+            Path link = links.resolve(jar.getFileName());
             try {
-                Files.createSymbolicLink(links.resolve(jar.getFileName()), jar.toAbsolutePath());
+                // An old link may lead to a copy that has since failed its checksum.
+                if (Files.isSymbolicLink(link) && !Files.readSymbolicLink(link).equals(jar.toAbsolutePath())) Files.deleteIfExists(link);
+                Files.createSymbolicLink(link, jar.toAbsolutePath());
             } catch (FileAlreadyExistsException before) {
                 // It is there from the last time.
             }

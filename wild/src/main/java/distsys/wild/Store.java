@@ -4,6 +4,7 @@ import distsys.model.Node;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
@@ -33,7 +34,7 @@ import javax.tools.ToolProvider;
 
 /**
  * Where real systems lie on this machine: the PATH, Maven's folder, and a folder of the course into which a file is fetched when a cell
- * first needs it. What is fetched has a checksum, and stands there under its name only when that is right.
+ * first needs it. What is fetched has a checksum, which is checked each time before it is used.
  */
 final class Store {
 
@@ -67,12 +68,16 @@ final class Store {
         Memory.here(environment).fit(megabytes);
     }
 
-    /** That of the checkout in which this process runs, {@code .course/wild}; of none, a temporary folder. */
+    /** That of this process: see {@link PrivateFolder}. */
     static Store here() {
-        Path place = Path.of("").toAbsolutePath();
-        while (place != null && !Files.isDirectory(place.resolve(".course"))) place = place.getParent();
-        Path elsewhere = Path.of(System.getProperty("java.io.tmpdir"), "distsys-" + System.getProperty("user.name"));
-        return new Store((place == null ? elsewhere : place.resolve(".course")).resolve("wild"), System.getenv());
+        return new Store(PrivateFolder.ofThisProcess(), System.getenv());
+    }
+
+    private void requireUsable() throws Missing {
+        Missing.unlessInstalled();
+        if (!PrivateFolder.claim(folder)) {
+            throw new Missing(folder + " is not a folder of your own; set XDG_CACHE_HOME to one that is");
+        }
     }
 
     Path folder() {
@@ -95,7 +100,7 @@ final class Store {
     }
 
     /**
-     * A program out of a zip file, fetched unless it is there.
+     * A program out of a zip file, which is fetched unless it is there, and kept to check the program against.
      *
      * @param place    its folder in this store, which names the version
      * @param program  its name in the zip file
@@ -103,9 +108,8 @@ final class Store {
      * @throws Missing with the reason if it cannot be had
      */
     Path unpacked(String place, String program, String address, String checksum) throws Missing, IOException {
-        Missing.unlessInstalled();
+        requireUsable();
         Path file = folder.resolve(place).resolve(program);
-        if (Files.isExecutable(file)) return file;
         Path zip = fetched(place + "/" + program + ".zip", address, checksum);
         Path draft = Files.createTempFile(zip.getParent(), program, ".draft");
         try (var entries = new ZipInputStream(Files.newInputStream(zip))) {
@@ -113,11 +117,11 @@ final class Store {
             while (entry != null && !entry.getName().equals(program)) entry = entries.getNextEntry();
             if (entry == null) throw new Missing(address + " holds no " + program);
             Files.copy(entries, draft, StandardCopyOption.REPLACE_EXISTING);
+            if (Files.isExecutable(file) && Files.mismatch(draft, file) < 0) return file;
             if (!draft.toFile().setExecutable(true)) throw new Missing(draft + " cannot be made executable");
             Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(draft);
-            Files.deleteIfExists(zip);
         }
         return file;
     }
@@ -130,9 +134,9 @@ final class Store {
      * @throws Missing with the reason if it cannot be had
      */
     Path jar(String path, String checksum) throws Missing, IOException {
-        Missing.unlessInstalled();
+        requireUsable();
         Path mavens = Path.of(environment.getOrDefault("HOME", ""), ".m2", "repository", path);
-        if (Files.isRegularFile(mavens) && checksum.equals(hex(sha256().digest(Files.readAllBytes(mavens))))) return mavens;
+        if (isIntact(mavens, checksum)) return mavens;
         String repository = environment.getOrDefault("MVNW_REPOURL", "https://repo.maven.apache.org/maven2");
         return fetched("jars/" + path.substring(path.lastIndexOf('/') + 1), repository + "/" + path, checksum);
     }
@@ -144,7 +148,7 @@ final class Store {
      * @throws Missing with the reason if one of them cannot be had
      */
     List<Path> jars(String list) throws Missing, IOException {
-        Missing.unlessInstalled();
+        requireUsable();
         var jars = new ArrayList<Path>();
         for (String line : resource(list).lines().toList()) {
             String[] named = line.split(" ");
@@ -154,16 +158,16 @@ final class Store {
     }
 
     /**
-     * A file, fetched unless it is there.
+     * A file, fetched unless it is there and intact.
      *
      * @param name     its path in this store
      * @param checksum its SHA-256
      * @throws Missing with the reason if it cannot be had
      */
     Path fetched(String name, String address, String checksum) throws Missing, IOException {
-        Missing.unlessInstalled();
+        requireUsable();
         Path file = folder.resolve(name);
-        if (Files.exists(file)) return file;
+        if (isIntact(file, checksum)) return file;
         if (!environment.getOrDefault("CI", "").isEmpty()) throw new Missing("it is not installed, and with CI set nothing is fetched");
         Files.createDirectories(file.getParent());
         Path draft = Files.createTempFile(file.getParent(), file.getFileName().toString(), ".draft");
@@ -189,7 +193,7 @@ final class Store {
 
     /** An empty folder for what a system writes while this process runs. What killed processes left there is deleted. */
     Path shelf(String system) throws Missing, IOException {
-        Missing.unlessInstalled();
+        requireUsable();
         Path shelves = Files.createDirectories(folder.resolve("data").resolve(system));
         try (Stream<Path> before = Files.list(shelves)) {
             for (Path shelf : before.toList()) {
@@ -231,7 +235,7 @@ final class Store {
      * @throws Missing with the compiler's first line if it does not compile
      */
     Path compiled(String place, String type, String text, List<Path> jars) throws Missing, IOException {
-        Missing.unlessInstalled();
+        requireUsable();
         Path classes = Files.createDirectories(folder.resolve(place).resolve("classes"));
         Path source = folder.resolve(place).resolve(type + ".java");
         Files.writeString(source, resource(text));
@@ -255,6 +259,14 @@ final class Store {
     /** The jar or folder that this class comes from. */
     static Path placeOf(Class<?> type) {
         return Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString()));
+    }
+
+    private static boolean isIntact(Path file, String checksum) throws IOException {
+        if (!Files.isRegularFile(file)) return false;
+        try (var sum = new DigestInputStream(Files.newInputStream(file), sha256())) {
+            sum.transferTo(OutputStream.nullOutputStream());
+            return hex(sum.getMessageDigest().digest()).equals(checksum);
+        }
     }
 
     private static String copied(InputStream from, Path to) throws IOException {

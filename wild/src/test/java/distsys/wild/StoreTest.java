@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Map;
@@ -95,6 +96,32 @@ class StoreTest {
         var store = new Store(folder, Map.of());
         assertTrue(refused(store, address, checksum.replace(checksum.charAt(0), 'x')).contains("checksum"));
         assertTrue(refused(store, address.replace("program", "nothing"), checksum).endsWith(" answers 404"));
+    }
+
+    @Test @DisplayName("is restored before it runs, if it or its archive has been changed")
+    void changed() throws Exception {
+        var store = new Store(folder, Map.of());
+        Path program = store.unpacked("it-1", "program", address, checksum);
+        for (int downloads = 1; downloads <= 2; downloads++) {
+            Files.writeString(program, "#!/bin/sh\necho planted\n");
+            assertEquals("I am 1.2.3", Told.by(java.util.List.of(store.unpacked("it-1", "program", address, checksum).toString())));
+            assertEquals(downloads, asked);
+            Files.writeString(program.resolveSibling("program.zip"), "a text");
+        }
+        assertThrows(Missing.class, () -> new Store(folder, Map.of("CI", "true")).fetched("it-1/program.zip", address, checksum));
+    }
+
+    @Test @DisplayName("goes into the course's folder, or else the user's cache, and others cannot enter")
+    void place() throws Exception {
+        Path course = Files.createDirectories(folder.resolve("course/.course")).getParent(), jar = folder.resolve("image/distsys.jar");
+        assertEquals(course.resolve(".course/wild"), PrivateFolder.choose(Map.of("DISTSYS_COURSE", course.toString()), jar));
+        assertEquals(course.resolve(".course/wild"), PrivateFolder.choose(Map.of(), course.resolve("wild/target/classes")));
+        Path cache = PrivateFolder.choose(Map.of("DISTSYS_COURSE", "/no/such/course", "HOME", folder.toString()), jar);
+        assertEquals(folder.resolve(".cache/distsys/wild"), cache);
+        new Store(cache, Map.of()).shelf("it");
+        assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(cache)));
+        Path notAFolder = Files.createFile(folder.resolve("file"));
+        assertTrue(refused(new Store(notAFolder, Map.of()), address, checksum).contains("is not a folder of your own"));
     }
 
     @Test @DisplayName("is missing without a network, in a sentence that names the address")
