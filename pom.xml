@@ -39,7 +39,7 @@
         <!-- 14 MB, of which Table.read() needs only the charset detector: see the execution charset-detector in lib/pom.xml -->
         <exclusions><exclusion><groupId>com.ibm.icu</groupId><artifactId>icu4j</artifactId></exclusion></exclusions>
       </dependency>
-      <!-- the version that Tablesaw reads with -->
+      <!-- The version that Tablesaw reads with. It is no longer maintained (its issue 534), so replace it when Tablesaw does. -->
       <dependency><groupId>com.univocity</groupId><artifactId>univocity-parsers</artifactId><version>2.9.1</version></dependency>
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>2.22.4</version></dependency>
       <!-- in step with jackson-databind -->
@@ -48,6 +48,7 @@
       <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><version>0.33.0</version></dependency>
       <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-gfm-tables</artifactId><version>0.33.0</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><version>2.0.17</version></dependency>
+      <!-- Stay on 1.9: 1.10.0 is reported to print harmful text into test output (https://github.com/camunda/camunda/issues/54280). -->
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>1.9.3</version></dependency>
     </dependencies>
   </dependencyManagement>

@@ -1,6 +1,7 @@
 """Runs the cells of a text notebook in the kernel `distsys` and lets the kernel exit by itself (its recording is written then)."""
 
 import signal
+import os
 import sys
 from pathlib import Path
 
@@ -15,7 +16,7 @@ def main(cells: Path, flags: list[str]) -> int:
     manager = KernelManager(kernel_name="distsys", shutdown_wait_time=EXIT_SECONDS)
     manager.kernel_spec.argv[1:1] = flags  # for this kernel only: a learner's may start meanwhile
     try:
-        manager.start_kernel()
+        manager.start_kernel(env=os.environ | {"DISTSYS_DESK": ""})  # its checks are nobody's progress
         client = manager.client()
         client.start_channels()
         client.wait_for_ready(timeout=START_SECONDS)

@@ -22,6 +22,7 @@ from .install import environment, first_start, jdk, temurin
 VERBS = {
     "setup": ("setup", "prepare this folder: Python environment, library, kernel", False),
     "lab": ("desk.lab", "open the notebooks in JupyterLab (sets up first)", True),
+    "register": ("desk.register", "use the notebooks in VS Code or another Jupyter front end: docs/front-ends.md", True),
     "progress": ("progress", "show what you have done, and what comes next: docs/progress.md", False),
     "review": ("desk.review", "list today's questions about earlier lessons: docs/progress.md", False),
     "import": ("desk.importing", "add the zip of your work in a browser to your desk: docs/tab.md", True),

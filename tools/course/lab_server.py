@@ -4,6 +4,7 @@ https://jupyter-server.readthedocs.io/en/latest/developers/extensions.html
 """
 
 import asyncio
+import os
 from datetime import date
 from functools import cache
 from pathlib import Path
@@ -22,7 +23,7 @@ from .base.paths import DESK, NOTEBOOKS, SOLUTIONS
 from .content import contents, practice, routes, worked
 from .content.notebooks import outputs
 from .content.previews import previews
-from .desk import progress, review, schedule
+from .desk import desk, progress, review, schedule
 from .install import first_start, kernel, library
 
 lessons = cache(contents.lessons)  # the desk, too, is updated only when the server starts
@@ -158,11 +159,25 @@ class ProgressHandler(APIHandler):
         self.finish(await asyncio.to_thread(standing, self.get_query_argument("route")))
 
 
+def prepare_desk(server: ServerApp) -> None:
+    """On a hub, nobody runs ./course lab. A home folder may be open to other students, so a new desk is not."""
+    news = desk.News()
+    try:
+        DESK.mkdir(mode=0o700, parents=True, exist_ok=True)
+        desk.update(news)
+    except OSError as problem:
+        server.log.error("The desk %s cannot be filled: %s", DESK, problem)
+    for line in news.lines():
+        server.log.info("%s", line)
+
+
 def load(server: ServerApp) -> None:
     """Does nothing on a server that does not show the desk."""
     top = Path(server.root_dir).resolve()
     if not DESK.is_relative_to(top):
         return
+    if "JUPYTERHUB_USER" in os.environ:
+        prepare_desk(server)
     if kernel.is_pending():
         hold_back_kernels(server)
     paths = {notebook: (DESK / notebook).relative_to(top).as_posix() for notebook in notebooks()}

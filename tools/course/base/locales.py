@@ -2,6 +2,7 @@
 
 import locale
 import os
+from functools import cache
 
 FALLBACKS = ("C.UTF-8", "en_US.UTF-8")  # older versions of macOS have only the second
 
@@ -18,6 +19,7 @@ def is_utf8(name: str) -> bool:
         locale.setlocale(locale.LC_ALL, before)
 
 
+@cache  # the probe changes the locale of all threads for a moment
 def fallback() -> str:
     return next(filter(is_utf8, FALLBACKS), FALLBACKS[0])
 

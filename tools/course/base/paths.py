@@ -44,7 +44,10 @@ DESK = Path(os.environ.get("DISTSYS_DESK") or COURSE / "desk").resolve()
 # Everything that ./course makes for itself; deleting this folder undoes set-up.
 STATE = COURSE / ".course"
 STAMPS = STATE / "stamps"
-LOGS = STATE / "log"
+# What commands make as they run. On a hub the course is read-only, so this is in each user's cache.
+SCRATCH = (STATE if os.access(STATE, os.W_OK) or not os.path.exists(STATE)
+           else Path(os.environ.get("XDG_CACHE_HOME") or os.path.expanduser("~/.cache")) / "distsys")
+LOGS = SCRATCH / "log"
 VENV = STATE / "venv"
 
 # The installed command notes here which package it has unpacked (tools/installed/unpacking.py).

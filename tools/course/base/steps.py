@@ -85,7 +85,7 @@ def exclusively(name: str = "lock", state: Path | None = None) -> Iterator[None]
     """Two terminals may call ./course at once: one sets up, the other waits for it."""
     state = state or STATE
     try:
-        state.mkdir(exist_ok=True)
+        state.mkdir(parents=True, exist_ok=True)
         lock = (state / name).open("w")
     except OSError as problem:
         raise Failure(f"{state} cannot be written ({problem.strerror}); "

@@ -8,7 +8,7 @@ import subprocess
 from collections.abc import Iterable
 from pathlib import Path
 
-from ..base import deadline
+from ..base import deadline, locales
 from ..base.failure import Failure
 from ..base.paths import ENGINE, LIBRARY, MODULES, ROOT, STATE, WILD
 from ..base.process import without_java_options
@@ -139,4 +139,4 @@ def signatures(files: list[Path]) -> set[tuple[str, str]]:
 
 def tool(name: str, *arguments: str | Path) -> subprocess.CompletedProcess[str]:
     return subprocess.run([jdk.find().home / "bin" / name, *QUICK_JVM, *arguments], capture_output=True, text=True,
-                          env=without_java_options() | {"LC_ALL": "C.UTF-8"}, timeout=deadline.remaining())
+                          env=without_java_options() | {"LC_ALL": locales.fallback()}, timeout=deadline.remaining())

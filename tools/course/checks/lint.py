@@ -12,7 +12,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from ..base import deadline
+from ..base import deadline, locales
 from ..base.cli_parser import Parser
 from ..base.failure import NO, WRONG_USE, YES, Failure
 from ..base.paths import LOCKS, MODULES, ROOT, STATE, TOOLS
@@ -84,7 +84,7 @@ def new_files(root: Path) -> list[str]:
 
 def said(root: Path, *command: str | Path, on_stderr: bool = False) -> str:
     """What a linter says of the files. Its exit code may count findings; if it printed nothing and the code is not 0 or 1, it broke."""
-    done = subprocess.run(command, cwd=root, env=without_java_options() | {"LC_ALL": "C.UTF-8"}, stdin=subprocess.DEVNULL,
+    done = subprocess.run(command, cwd=root, env=without_java_options() | {"LC_ALL": locales.fallback()}, stdin=subprocess.DEVNULL,
                           capture_output=True, text=True, timeout=deadline.remaining())
     if done.returncode not in (0, 1) and not done.stdout:
         raise Failure(f"{Path(command[0]).name} broke off: {(done.stderr.strip().splitlines() or ['it says nothing'])[-1]}")

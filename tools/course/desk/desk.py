@@ -101,6 +101,8 @@ def linked_folder() -> Path:
     if OURS:
         return ROOT
     folder = STATE / "linked"
+    if folder.exists() and not os.access(folder, os.W_OK):  # on a hub, as set-up has left it
+        return folder
     shutil.rmtree(folder, ignore_errors=True)
     folder.mkdir(parents=True)
     own = [entry for entry in COURSE.iterdir() if not entry.name.startswith(".") and entry != DESK]

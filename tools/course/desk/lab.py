@@ -1,21 +1,19 @@
 """./course lab: JupyterLab on the learner's desk, at the next stop of their route."""
 
-import json
-import os
 from contextlib import AbstractContextManager, nullcontext, suppress
 from pathlib import Path
 from threading import Thread
 
 from ..base.cli_parser import Parser
 from ..base.failure import WRONG_USE, YES, Failure
-from ..base.paths import COMMAND, DESK, NOTEBOOKS, OURS, ROOT, SOLUTIONS, WELCOME
+from ..base.paths import COMMAND, DESK, NOTEBOOKS, OURS, ROOT, WELCOME
 from ..base.say import progress
+from ..base.servers import Address, noted_servers
 from ..content import contents, routes
 from ..content.lessons import find_notebook
 from ..install import environment, extension, first_start, setup
 from . import server
 from .progress import overview, read
-from .server import Address
 
 # JupyterLab shows this folder and what is in it: in a checkout the docs and the built notebooks, too.
 TOP = ROOT if OURS and DESK.is_relative_to(ROOT) else DESK
@@ -29,15 +27,8 @@ def parser() -> Parser:
 
 
 def running(port: int | None) -> Address | None:
-    """The server that another ./course lab has started in this folder, on this port if one is given. Jupyter's servers leave a note of
-    themselves (`jupyter server list` reads it), also those that were killed, so it is asked whether it is there."""
-    for note in sorted(Path(os.environ["JUPYTER_RUNTIME_DIR"]).glob("jpserver-*.json")):
-        with suppress(OSError, ValueError, KeyError):
-            noted = json.loads(note.read_text(encoding="utf-8"))
-            address = Address(noted["port"], noted["token"])
-            if Path(noted["root_dir"]) == TOP and port in (None, address.port) and address.answers():
-                return address
-    return None
+    """The server that another ./course lab has started in this folder, on this port if one is given."""
+    return next((address for address, top in noted_servers() if top == TOP and port in (None, address.port) and address.answers()), None)
 
 
 def trust_notebooks() -> None:
@@ -108,7 +99,7 @@ def main(arguments: list[str]) -> int:
     address = server.new_address(options.port)
     tidy_desk()
     page = start_page(options.notebook)
-    variables = {"DISTSYS_DESK": str(DESK), "DISTSYS_SOLUTIONS": str(SOLUTIONS), first_start.CHILD: ""}
+    variables = {"DISTSYS_DESK": str(DESK), first_start.CHILD: ""}
     with server.started(address, page, python=environment.python(), top=TOP, variables=variables, log_name="lab") as lab:
         trust_notebooks()
         lab.wait_until_it_answers()

@@ -1,59 +1,25 @@
 """Starts a JupyterLab server on this machine: a learner's, or an instructor's with nbgrader's formgrader."""
 
-import json
 import os
 import secrets
 import socket
 import subprocess
 import time
 import urllib.error
-import urllib.request
-import webbrowser
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from dataclasses import dataclass
 from pathlib import Path
-from urllib.parse import quote
 
 from ..base.cli_parser import Parser
 from ..base.failure import OUR_FAULT, YES, Failure
 from ..base.paths import LOGS, shown
 from ..base.process import stop
-from ..base.say import progress, result
+from ..base.say import progress
+from ..base.servers import Address, ping
 
 FIRST_PORT, LAST_PORT = 8888, 8938
 START_SECONDS = 60
-ANSWER_SECONDS = 5
-
-
-def ping(url: str) -> None:
-    """Raises an OSError unless our server answers. A proxy cannot reach it and must not see its token, so none is used:
-    https://docs.python.org/3/library/urllib.request.html#urllib.request.ProxyHandler"""
-    urllib.request.build_opener(urllib.request.ProxyHandler({})).open(url, timeout=ANSWER_SECONDS).close()
-
-
-@dataclass(frozen=True)
-class Address:
-    """Where a server of this folder is, and the word that lets one in."""
-
-    port: int
-    token: str
-
-    def of(self, page: str) -> str:
-        return f"http://127.0.0.1:{self.port}{quote(page)}?token={quote(self.token)}"
-
-    def answers(self) -> bool:
-        try:
-            ping(self.of("/api/status"))
-            return True
-        except (urllib.error.URLError, OSError):
-            return False
-
-    def show(self, page: str, as_json: bool, browser: bool) -> None:
-        url = self.of(page)
-        result(json.dumps({"url": url, "port": self.port, "token": self.token}) if as_json else url)
-        if browser:
-            webbrowser.open(url)
 
 
 def port_number(text: str) -> int:

@@ -7,15 +7,18 @@ import json
 import os
 import re
 import shutil
+import ssl
 import tarfile
 import urllib.request
 from concurrent.futures import ThreadPoolExecutor
 from http.client import HTTPException
 from pathlib import Path
+from urllib.error import URLError
 
 from ..base.failure import Failure
 from ..base.paths import STATE, WEB
 from ..base.steps import Step, digest
+from . import environment
 
 LOCK = WEB / "editor" / "package-lock.json"
 BUILT = STATE / "tab" / "editor"
@@ -30,14 +33,33 @@ def file_of(package: str) -> str:
     return package.removeprefix("@").replace("/", "-")
 
 
+def fetched(address: str) -> bytes:
+    """Python from python.org has no certificates on macOS until its user installs them (Mac/BuildScript/resources/ReadMe.rtf in CPython).
+
+    Then certifi's are used, as by pip. They are found by path, because the first set-up does not run in the private environment.
+    """
+    def read(context: ssl.SSLContext | None = None) -> bytes:
+        with urllib.request.urlopen(address, timeout=SECONDS, context=context) as response:
+            return bytes(response.read())
+
+    try:
+        return read()
+    except URLError as problem:
+        bundle = next(environment.prefix().glob("lib/python*/*-packages/certifi/cacert.pem"), None)
+        if not bundle or not isinstance(problem.reason, ssl.SSLCertVerificationError):
+            raise
+        return read(context=ssl.create_default_context(cafile=bundle))
+
+
 def download(address: str, attempts: int) -> bytes:
     try:
-        with urllib.request.urlopen(address, timeout=SECONDS) as response:
-            return bytes(response.read())
+        return fetched(address)
     except (OSError, HTTPException) as problem:
         if attempts > 1:
             return download(address, attempts - 1)
-        raise Failure(f"the editor could not be downloaded from {address} ({problem}); check your network connection.") from None
+        is_untrusted = isinstance(getattr(problem, "reason", None), ssl.SSLCertVerificationError)
+        remedy = "set SSL_CERT_FILE to a file with your network's certificates" if is_untrusted else "check your network connection"
+        raise Failure(f"the editor could not be downloaded from {address} ({problem}); {remedy}.") from None
 
 
 def add(folder: Path, package: str, version: str, integrity: str, attempts: int) -> None:

@@ -3,34 +3,53 @@
 import contextlib
 import os
 import sys
+from importlib import metadata
 from pathlib import Path
 
-from ..base.paths import COURSE, DESK, LOCKS, ROOT, SOLUTIONS, STATE, VENV
+from ..base.failure import Failure
+from ..base.paths import COMMAND, COURSE, DESK, INSTALLED, LOCKS, OURS, ROOT, SOLUTIONS, STATE, VENV
 from ..base.process import logged
 from ..base.steps import Step, digest, write_atomically
 from . import packages
 
 REQUIREMENTS = LOCKS / "course.txt"
+LAB_RELEASE = 4
 # Names the container's prefix when set-up was asked to use it (./course setup --in-place).
 IN_PLACE = STATE / "prefix"
 # The desk that this set-up filled.
 IN_PLACE_DESK = STATE / "desk"
 
 
+def require_packages() -> None:
+    """A container's own tools install them, and may have been given another list."""
+    remedy = f"run {sys.executable} -m pip install -r {REQUIREMENTS}, and then this again."
+    try:
+        versions = {name: metadata.version(name) for name in ("jjava", "jupyterlab")}
+    except metadata.PackageNotFoundError as missing:
+        raise Failure(f"this Python lacks the package {missing.name}; {remedy}") from None
+    if not versions["jupyterlab"].startswith(f"{LAB_RELEASE}."):
+        raise Failure(f"this Python has JupyterLab {versions['jupyterlab']}, but the course's extension is for {LAB_RELEASE}; {remedy}")
+
+
 def use_current_python() -> None:
+    require_packages()
     write_atomically(IN_PLACE, sys.prefix)
     write_atomically(IN_PLACE_DESK, str(DESK))
 
 
 def for_kernels() -> dict[str, str]:
-    """What a container's kernels cannot find out: its own server starts them, not ./course lab, and their jars are outside the course.
+    """What a kernel cannot find out if another program than ./course lab starts it.
 
     Not DISTSYS_DESK itself: a kernel specification overrides the server's variables, and a hub may give each user another desk.
     """
-    if not IN_PLACE_DESK.exists():
-        return {}
-    return {"DISTSYS_DEFAULT_DESK": IN_PLACE_DESK.read_text(encoding="utf-8"), "DISTSYS_COURSE": str(ROOT),
-            "DISTSYS_SOLUTIONS": str(SOLUTIONS)}
+    variables = {"DISTSYS_KERNEL": "1", "DISTSYS_COURSE": str(ROOT), "DISTSYS_SOLUTIONS": str(SOLUTIONS)}
+    if not OURS:
+        variables["DISTSYS_FOLDER"] = str(COURSE)
+    if INSTALLED:
+        variables["DISTSYS_COMMAND"] = COMMAND
+    if IN_PLACE_DESK.exists():
+        variables["DISTSYS_DEFAULT_DESK"] = IN_PLACE_DESK.read_text(encoding="utf-8")
+    return variables
 
 
 def in_place() -> bool:

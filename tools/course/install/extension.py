@@ -11,20 +11,30 @@ from . import editor, environment, practice_script
 from .jupyter_settings import SERVER_MODULE
 
 NAME = "distsys-course"
+HUB_DESK = "distsys-desk"  # in the folder that a student's server shows
 # Binder's or a hub's server has neither our variables nor our path, and its terminals must not inherit them.
+# A hub sets JUPYTERHUB_USER: https://jupyterhub.readthedocs.io/en/stable/reference/spawners.html
 LOADER = '''"""Written by the course's set-up. It loads tools/course/lab_server.py."""
 import os
 import sys
+from pathlib import Path
 
-before = dict(os.environ)
-os.environ.update(DISTSYS_FOLDER={course!r}, DISTSYS_DESK=before.get("DISTSYS_DESK") or {desk!r})
-sys.path.insert(0, {tools!r})
-try:
-    from course.lab_server import load as _load_jupyter_server_extension
-finally:
-    del sys.path[0]
-    os.environ.clear()
-    os.environ.update(before)
+
+def _load_jupyter_server_extension(server):
+    top, desk = Path(server.root_dir).resolve(), os.environ.get("DISTSYS_DESK") or {desk!r}
+    is_shown = desk and Path(desk).resolve().is_relative_to(top) and os.access(desk, os.W_OK)
+    if "JUPYTERHUB_USER" in os.environ and not is_shown:
+        desk = os.environ.setdefault("DISTSYS_DESK", str(top / {own_desk!r}))  # for kernels and terminals too
+    before = dict(os.environ)
+    os.environ.update(DISTSYS_FOLDER={course!r}, DISTSYS_DESK=desk)
+    sys.path.insert(0, {tools!r})
+    try:
+        from course.lab_server import load
+    finally:
+        del sys.path[0]
+        os.environ.clear()
+        os.environ.update(before)
+    load(server)
 
 
 def _jupyter_server_extension_points():
@@ -43,7 +53,7 @@ def loaders() -> list[Path]:
 
 def loader() -> str:
     desk = environment.for_kernels().get("DISTSYS_DEFAULT_DESK", "")
-    return LOADER.format(course=str(COURSE), desk=desk, tools=str(TOOLS))
+    return LOADER.format(course=str(COURSE), desk=desk, own_desk=HUB_DESK, tools=str(TOOLS))
 
 
 def assemble(target: Path) -> None:
@@ -61,8 +71,8 @@ def add_grammar() -> None:
     try:
         editor.download_into(grammar, attempts=1)
         (grammar / version).touch()
-    except (Failure, OSError):
-        progress("  note: the Java grammar could not be downloaded from npm, so run a lesson's cells in order; the next start tries again")
+    except (Failure, OSError) as cause:
+        progress(f"  note: {cause}\n  Without its Java grammar, you must run a lesson's cells in order. The next start tries again.")
 
 
 def install() -> None:

@@ -12,17 +12,26 @@ SERVER_MODULE = "distsys_lab_server"  # extension.py writes it
 Settings = dict[str, dict[str, Any]]  # by section, then by name
 
 
+def only_kernel(kernel: str) -> Settings:
+    return {"KernelSpecManager": {"allowed_kernelspecs": [kernel], "ensure_native_kernel": False},
+            "MultiKernelManager": {"default_kernel_name": kernel}}
+
+
+def server_file() -> Path:
+    return environment.prefix() / "etc" / "jupyter" / "jupyter_server_config.json"
+
+
 def ours(kernel: str) -> dict[Path, Settings]:
-    """They offer only this kernel, fetch no news, and switch off jupytext, which would write text files beside a learner's notebooks."""
+    """They fetch no news, and switch off jupytext, which would write text files beside a learner's notebooks.
+
+    Our private Python offers only this kernel. In a hub's Python, other courses need theirs.
+    """
     etc = environment.prefix() / "etc" / "jupyter"
     return {
         # From this folder, Jupyter reads only which extensions are on.
         etc / "jupyter_server_config.d" / "zz-distsys.json": {"ServerApp": {"jpserver_extensions": {"jupyterlab_jupytext": False}}},
         etc / "jupyter_server_config.d" / "distsys.json": {"ServerApp": {"jpserver_extensions": {SERVER_MODULE: True}}},
-        etc / "jupyter_server_config.json": {
-            "KernelSpecManager": {"allowed_kernelspecs": [kernel], "ensure_native_kernel": False},
-            "MultiKernelManager": {"default_kernel_name": kernel},
-            "LabApp": {"extension_manager": "readonly"}},
+        server_file(): ({} if environment.in_place() else only_kernel(kernel)) | {"LabApp": {"extension_manager": "readonly"}},
         # JupyterLab would add the second section itself: _maybe_mirror_disabled_in_locked in jupyterlab/commands.py.
         etc / "labconfig" / "page_config.json": {
             "disabledExtensions": {"jupyterlab-jupytext": True},
@@ -53,14 +62,20 @@ def entries_in(settings: Settings, section: str) -> dict[str, Any]:
 
 def add(kernel: str) -> None:
     """Replaces entries that have the same names as ours."""
+    take_out({server_file(): only_kernel(kernel)})  # earlier releases wrote them into a hub's Python too
     for file, sections in ours(kernel).items():
         found = read(file)
         write(file, found | {section: entries_in(found, section) | entries for section, entries in sections.items()})
 
 
 def remove(kernel: str) -> None:
+    take_out(ours(kernel))
+    take_out({server_file(): only_kernel(kernel)})
+
+
+def take_out(settings: dict[Path, Settings]) -> None:
     """An entry that has been changed since set-up is no longer ours, so it stays."""
-    for file, sections in ours(kernel).items():
+    for file, sections in settings.items():
         found = read(file)
         for section, entries in sections.items():
             for name, value in entries.items():

@@ -11,12 +11,13 @@ import shutil
 import subprocess
 from pathlib import Path
 
+from ..base import locales
 from ..base.failure import Failure
 from ..base.paths import STAMPS, TOOLS, shown
 from ..base.process import logged, without_java_options
 from ..base.say import progress
 from ..base.steps import Step, digest, write_atomically
-from . import environment, jdk, jupyter_settings, library
+from . import environment, jdk, jupyter_settings, library, user_kernel
 
 NAME = "distsys"
 DISPLAY_NAME = "Java 25 (distsys)"
@@ -34,7 +35,7 @@ FLAGS = (
 )
 # The first: exceptions call variables by name. The second: lambdas can be sent to another JVM, as a sweep on Spark does.
 COMPILER_OPTIONS = ("-g", "-XDforceSerializable")
-ENVIRONMENT = {"LC_ALL": "C.UTF-8", "TZ": "UTC", "JJAVA_COMPILER_OPTS": " ".join(COMPILER_OPTIONS)}
+ENVIRONMENT = {"LC_ALL": locales.fallback(), "TZ": "UTC", "JJAVA_COMPILER_OPTS": " ".join(COMPILER_OPTIONS)}
 NICE = ("nice",) if shutil.which("nice") else ()  # the training may run beside the learner's first cells
 CHART_CELL = 'chart("first").x("x").y("y").line("line", new double[] {1, 2, 3}, new double[] {1, 4, 9})'
 
@@ -59,8 +60,13 @@ def inputs() -> str:
                   library.JAR, library.WILD_JAR, Path(jupyter_settings.__file__), str(jjava().stat().st_size))
 
 
+def save(specification: dict[str, object]) -> None:
+    for file in filter(None, (specification_file(), user_kernel.registered())):
+        write_atomically(file, json.dumps(specification, indent=1) + "\n")
+
+
 def write_specification(java: Path, jar: Path, flags: tuple[str, ...]) -> None:
-    specification = {
+    specification: dict[str, object] = {
         "argv": [str(java), *flags, "-jar", str(jar), "{connection_file}"],
         "display_name": DISPLAY_NAME,
         "language": "java",
@@ -68,13 +74,13 @@ def write_specification(java: Path, jar: Path, flags: tuple[str, ...]) -> None:
         "env": ENVIRONMENT | environment.for_kernels(),
         "metadata": {"debugger": False},
     }
-    write_atomically(specification_file(), json.dumps(specification, indent=1) + "\n")
+    save(specification)
 
 
 def update_environment() -> None:
     """Gives the installed kernel today's variables; they are no reason to install it and train its cache again."""
     specification = json.loads(specification_file().read_text(encoding="utf-8")) | {"env": ENVIRONMENT | environment.for_kernels()}
-    write_atomically(specification_file(), json.dumps(specification, indent=1) + "\n")
+    save(specification)
 
 
 def copy_jars(home: Path) -> Path:

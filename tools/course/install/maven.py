@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from functools import cache
 from pathlib import Path
 
+from ..base import locales
 from ..base.failure import Failure
 from ..base.paths import ROOT
 from ..base.process import must, without_java_options
@@ -24,7 +25,8 @@ def environment() -> dict[str, str]:
     own = given.get("MAVEN_OPTS", "")
     # Not in .mvn/jvm.config, because the JVM refuses to start if the user's options name another collector or a smaller heap.
     options = own if re.search(r"-XX:|-Xm", own) else f"{MEMORY} {own}"
-    return given | {"JAVA_HOME": str(jdk.find().home), "LC_ALL": "C.UTF-8", "MAVEN_OPTS": options}  # UTF-8: the path of the checkout
+    # UTF-8 is for the path of the checkout.
+    return given | {"JAVA_HOME": str(jdk.find().home), "LC_ALL": locales.fallback(), "MAVEN_OPTS": options}
 
 
 @cache

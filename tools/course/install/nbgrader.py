@@ -25,8 +25,8 @@ STEP = Step("nbgrader", "installing nbgrader (once, for instructors and for the 
 
 
 def surroundings() -> dict[str, str]:
-    """nbgrader calls a neighbour, alembic, by its bare name."""
-    return without_java_options() | {"PATH": f"{COMMAND.parent}{os.pathsep}{os.environ.get('PATH', '')}"}
+    """nbgrader calls a neighbour, alembic, by its bare name. What its kernels check is nobody's progress."""
+    return without_java_options() | {"PATH": f"{COMMAND.parent}{os.pathsep}{os.environ.get('PATH', '')}", "DISTSYS_DESK": ""}
 
 
 def present() -> bool:

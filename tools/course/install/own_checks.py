@@ -7,6 +7,7 @@ import tempfile
 import zipfile
 from pathlib import Path
 
+from ..base import locales
 from ..base.failure import Failure
 from ..base.paths import CHECKS, COURSE, LIBRARY, shown
 from ..base.process import without_java_options
@@ -42,7 +43,7 @@ def compile_into(classes: str, library: Path) -> None:
     done = subprocess.run([jdk.find().home / "bin" / "javac", f"-J{jdk.SHORT_LIVED}", "-g", "-parameters", "-proc:none",
                            "--release", str(jdk.NEEDED),  # Gradescope's JDK may be older than this one
                            "-encoding", "UTF-8", "-cp", library, "-d", classes, *files], cwd=COURSE, capture_output=True, text=True,
-                          env=without_java_options() | {"LC_ALL": "C.UTF-8"})
+                          env=without_java_options() | {"LC_ALL": locales.fallback()})
     if done.returncode:
         raise Failure(f"{shown(CHECKS)}/ could not be compiled:\n{done.stderr.strip()}")
 

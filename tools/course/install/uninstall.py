@@ -7,7 +7,8 @@ from ..base.cli_parser import Parser
 from ..base.failure import YES, Failure
 from ..base.paths import COMMAND, DESK, INSTALLED, LIBRARY, OURS, ROOT, STATE, WILD
 from ..base.say import result
-from . import artifact, environment, extension, jupyter_settings, kernel, nbgrader, wheel_library
+from ..base.servers import FORMGRADER_NOTES, noted_servers
+from . import artifact, environment, extension, jupyter_settings, kernel, user_kernel, wheel_library
 
 
 def ours() -> list[Path]:
@@ -43,10 +44,10 @@ def parser() -> Parser:
 
 def main(arguments: list[str]) -> int:
     parser().parse_args(arguments)
-    running = kernel.commands()
-    if any(f"{python} -m jupyterlab" in running for python in (environment.python(), nbgrader.PYTHON)):
+    if any(address.answers() for address, _ in (*noted_servers(), *noted_servers(FORMGRADER_NOTES))):
         raise Failure("uninstall: JupyterLab is still running; end it with Ctrl-C in its terminal, and run this again.")
-    places = [*in_image(), *ours()]
+    registered = user_kernel.registered()
+    places = [*in_image(), *([registered.parent] if registered else []), *ours()]
     if holder := next((place for place in places if DESK.exists() and DESK.is_relative_to(place)), None):
         raise Failure(f"uninstall: your desk is inside {holder}, which would be removed; move it elsewhere, and run this again.")
     if environment.in_place():

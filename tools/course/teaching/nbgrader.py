@@ -10,8 +10,9 @@ from pathlib import Path
 
 from ..base.cli_parser import Parser
 from ..base.failure import WRONG_USE, Failure
-from ..base.paths import COURSE, SOLUTIONS, STATE, shown
+from ..base.paths import COURSE, SOLUTIONS, shown
 from ..base.say import progress
+from ..base.servers import FORMGRADER_NOTES
 from ..base.steps import ensure
 from ..desk import server
 from ..install.nbgrader import COMMAND, PYTHON, STEP, surroundings
@@ -74,7 +75,7 @@ def formgrade(arguments: list[str]) -> int:
     options = formgrade_parser().parse_args(arguments[1:])
     address = server.new_address(options.port)
     # With a runtime folder of its own, ./course lab does not mistake this server for the learner's.
-    variables = surroundings() | {"JUPYTER_RUNTIME_DIR": str(STATE / "jupyter" / "formgrader")}
+    variables = surroundings() | {"JUPYTER_RUNTIME_DIR": str(FORMGRADER_NOTES)}
     with server.started(address, MANUAL_GRADING, python=PYTHON, top=COURSE, variables=variables, log_name="formgrader") as formgrader:
         formgrader.wait_until_it_answers()
         progress("The formgrader is running; Ctrl-C ends it. Search for your assignment; its submissions appear after autograde.")

@@ -15,7 +15,7 @@ from typing import Any
 
 from ..base.cli_parser import Parser
 from ..base.failure import NO, WRONG_USE, YES, Failure
-from ..base.paths import COMMAND, EXERCISES, LESSONS, LIBRARY, OURS, ROOT, STATE, TOOLS, shown
+from ..base.paths import COMMAND, EXERCISES, LESSONS, LIBRARY, OURS, ROOT, SCRATCH, TOOLS, shown
 from ..base.process import without_java_options
 from ..base.say import counted, progress, result
 from ..base.steps import Step, digest, ensure, exclusively
@@ -25,7 +25,7 @@ from .similar_pages import Exercise, Pair, Text
 
 HERE = TOOLS / "similar"
 CHECKSUMS = HERE / "jars.sha256"
-JARS = STATE / "similar"
+JARS = SCRATCH / "similar"
 PUBLIC = LIBRARY / "src/main/java/distsys/algo"  # what the lessons show of it, and what answers could be copied from
 ANSWER = "Answer.java"
 LEAST = 0.5  # less alike than this is told of nobody

@@ -3,6 +3,7 @@
 import argparse
 import subprocess
 
+from ..base import locales
 from ..base.cli_parser import Parser
 from ..base.process import without_java_options
 from ..install import jdk, library, setup
@@ -32,4 +33,5 @@ def main(arguments: list[str]) -> int:
             command += [f"--{name}", getattr(options, name)]
     if options.json:
         command.append("--json")
-    return subprocess.run(command, env=without_java_options() | {"LC_ALL": "C.UTF-8"}).returncode  # UTF-8: the names of files
+    # UTF-8 is for the names of files.
+    return subprocess.run(command, env=without_java_options() | {"LC_ALL": locales.fallback()}).returncode

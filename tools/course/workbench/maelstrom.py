@@ -11,7 +11,7 @@ from pathlib import Path
 
 from ..base.cli_parser import Parser
 from ..base.failure import INTERRUPTED, WRONG_USE, Failure
-from ..base.paths import COMMAND, INSTALLED, ROOT, STATE
+from ..base.paths import COMMAND, INSTALLED, ROOT, SCRATCH
 from ..base.process import without_java_options
 from ..base.say import progress
 from ..base.steps import write_atomically
@@ -237,7 +237,7 @@ def program(options: argparse.Namespace, words: list[str], class_path: list[str]
 
 def solutions(names: list[str]) -> Path:
     """A folder with a program for each of these nodes of ours, named by its class."""
-    folder = STATE / "glomers"
+    folder = SCRATCH / "glomers"
     folder.mkdir(parents=True, exist_ok=True)
     for name in names:
         built = node.build(f"distsys.algo.glomers.{name}")

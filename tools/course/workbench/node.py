@@ -16,13 +16,13 @@ from pathlib import Path
 from ..base import locales
 from ..base.cli_parser import Parser
 from ..base.failure import NO, Failure
-from ..base.paths import COMMAND, STATE, TOOLS
+from ..base.paths import COMMAND, SCRATCH, TOOLS
 from ..base.process import without_java_options
 from ..base.say import progress, result
 from ..base.steps import digest, exclusively, write_atomically
 from ..install import jdk, library, setup
 
-HOMES = STATE / "nodes"
+HOMES = SCRATCH / "nodes"
 KEPT = 30  # start-up caches are some 15 MB each
 TRAINING = TOOLS / "node-training.jsonl"
 TRAINING_SECONDS = 30  # it takes about two, unless a handler waits forever
@@ -75,7 +75,7 @@ def main(arguments: list[str]) -> int:
 def build(source: str, class_name: str = "") -> Node:
     """Compiles the node, unless that was done before."""
     setup.library_only()
-    with exclusively("nodes-lock"):
+    with exclusively("nodes-lock", SCRATCH):
         java = jdk.find()
         file = Path(source)
         is_file = source.endswith((".java", ".ipynb"))

@@ -72,7 +72,7 @@ class OwnCourse(CommandTest):
         with self.serving("lab") as lab:
             self.assertIn(f"/lab/tree/{LESSON}?", lab.address["url"])
             self.assertEqual(lab.json("/api/contents/notes.txt")["content"], "from the tab")
-            self.assertEqual(list(lab.json("/api/kernelspecs")["kernelspecs"]), ["distsys"])
+            self.assertLessEqual({"distsys", "python3"}, set(lab.json("/api/kernelspecs")["kernelspecs"]))
             self.assertIn("still running", self.course("uninstall", code=1).stderr)
 
     def collect(self):
@@ -88,6 +88,7 @@ class OwnCourse(CommandTest):
 
     def mark(self):
         with self.serving("nbgrader", "formgrade") as formgrader:
+            self.assertIn("still running", self.course("uninstall", code=1).stderr)
             self.assertIn("Manual Grading", formgrader.text("/formgrader/gradebook"))
             [notebook] = formgrader.json(f"/formgrader/api/submitted_notebooks/{WRITTEN}/{WRITTEN}")
             [grade] = formgrader.json(f"/formgrader/api/grades?submission_id={notebook['id']}")
@@ -106,7 +107,7 @@ class OwnCourse(CommandTest):
         self.assertEqual(len(list(self.folder.glob("exchange/distsys/feedback/*.html"))), 1)
 
     def uninstall(self):
-        self.assertIn("allowed_kernelspecs", self.read(SERVER_SETTINGS))
+        self.assertIn("extension_manager", self.read(SERVER_SETTINGS))
         self.course("uninstall")
         left = [file for folder in ("etc", "share") for file in (self.folder / "image" / folder).rglob("*") if file.is_file()]
         self.assertEqual(left, [self.folder / SERVER_SETTINGS])

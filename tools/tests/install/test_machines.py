@@ -6,19 +6,21 @@ import json
 import os
 import re
 import shutil
+import ssl
 import subprocess
 import sys
 import tempfile
 import unittest
 from pathlib import Path
 from unittest import mock
+from urllib.error import URLError
 
 from course import doctor, setup
 from course.base import process
 from course.base.failure import Failure
 from course.base.paths import ROOT, TOOLS
 from course.desk import answer
-from course.install import artifact, environment, kernel
+from course.install import artifact, editor, environment, jupyter_settings, kernel
 
 
 class InAFolder(unittest.TestCase):
@@ -44,6 +46,20 @@ class Image(InAFolder):
         self.assertEqual(after_setup["DISTSYS_DEFAULT_DESK"], "/desk")
         self.assertNotIn("DISTSYS_DESK", after_setup)
         self.assertEqual(json.loads(specification.read_text())["env"], after_setup)
+
+    def test_a_python_without_the_kernels_package_is_refused_in_a_sentence(self) -> None:
+        with (mock.patch.object(environment.metadata, "version", side_effect=environment.metadata.PackageNotFoundError("jjava")),
+              self.assertRaisesRegex(Failure, "lacks the package jjava; run .* -m pip install")):
+            environment.require_packages()
+        with mock.patch.object(environment.metadata, "version", lambda _: "3.6.8"), self.assertRaisesRegex(Failure, "has JupyterLab 3.6.8"):
+            environment.require_packages()
+
+    def test_other_kernels_are_offered_again_after_an_update(self) -> None:
+        with mock.patch.object(environment, "prefix", lambda: self.folder):
+            for is_shared in (False, True):
+                with mock.patch.object(environment, "in_place", return_value=is_shared):
+                    jupyter_settings.add("distsys")
+                self.assertEqual("allowed_kernelspecs" in jupyter_settings.server_file().read_text(), not is_shared)
 
     def test_its_build_leaves_mavens_repository_alone(self) -> None:
         jar = self.write("home/.m2/repository/mine/mine.jar", "")
@@ -80,6 +96,24 @@ class Container(InAFolder):
         with mock.patch.object(doctor, "memory_limits", lambda: [500_000_000]):
             self.assertFalse(doctor.memory().ok)
             self.assertIn("0.5 GB", doctor.memory().found)
+
+
+class Mac(InAFolder):
+    def test_a_python_without_certificates_uses_certifis(self) -> None:
+        def urlopen(address, timeout, context):
+            if context is None:
+                raise URLError(ssl.SSLCertVerificationError("unable to get local issuer certificate"))
+            return io.BytesIO(b"trusted" if context.get_ca_certs() else b"")
+
+        with mock.patch("urllib.request.urlopen", urlopen):
+            self.assertEqual(editor.download("https://registry.invalid/", 1), b"trusted")
+            with mock.patch.object(environment, "prefix", lambda: self.folder), self.assertRaisesRegex(Failure, "issuer.*SSL_CERT_FILE"):
+                editor.download("https://registry.invalid/", 1)
+
+    def test_the_kernel_gets_a_locale_that_exists(self) -> None:
+        code = ("from course.base import locales; locales.is_utf8 = lambda name: name == 'en_US.UTF-8'\n"
+                "from course.install import kernel, maven; print(kernel.ENVIRONMENT['LC_ALL'], maven.environment()['LC_ALL'])")
+        self.assertEqual(subprocess.check_output([sys.executable, "-c", code], cwd=TOOLS, text=True), "en_US.UTF-8 en_US.UTF-8\n")
 
 
 class Windows(InAFolder):

@@ -94,7 +94,9 @@ class Uninstall(InAFolder):
         (self.folder / ".course/package").write_text("0.1.0 abc\nlib")
         places = {"ROOT": "", "STATE": ".course", "LIBRARY": "lib", "WILD": "wild", "DESK": desk}
         with (mock.patch.multiple(uninstall, INSTALLED=installed, **{name: self.folder / place for name, place in places.items()}),
-              mock.patch.object(uninstall.environment, "in_place", lambda: False), mock.patch.object(uninstall.kernel, "commands", str),
+              mock.patch.object(uninstall.environment, "in_place", lambda: False),
+              mock.patch.object(uninstall, "noted_servers", return_value=[]),
+              mock.patch.object(uninstall.user_kernel, "PLACE", self.folder / "none"),
               mock.patch.object(uninstall.wheel_library, "cache", lambda: self.folder / "cache"),
               mock.patch.object(uninstall.artifact, "folder", lambda *_: self.folder / "m2"), contextlib.redirect_stdout(io.StringIO())):
             uninstall.main([])

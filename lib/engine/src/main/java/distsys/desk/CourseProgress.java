@@ -75,7 +75,7 @@ public final class CourseProgress {
 
     /** The command of the course that this library belongs to: it lies above the desk, or above the library. */
     private static Path course(Path desk) throws IOException {
-        String named = System.getenv("DISTSYS_COURSE");         // by setup --in-place: on a hub, both may be outside the course
+        String named = System.getenv("DISTSYS_COURSE");         // by the kernel's specification: on a hub, both may be outside the course
         if (named != null) return Path.of(named, "course");
         try {
             Path library = Path.of(CourseProgress.class.getProtectionDomain().getCodeSource().getLocation().toURI());

@@ -53,7 +53,7 @@ public class Platform {
         }
     }
 
-    /** {@code ./course lab} and {@code setup --in-place} set the variable; tools/course/content/worked.py writes the files. */
+    /** The kernel's specification sets the variable; tools/course/content/worked.py writes the files. */
     private static Optional<Path> solutionPath(String file) {
         String folder = System.getenv("DISTSYS_SOLUTIONS");
         if (folder == null || folder.isEmpty()) return Optional.empty();

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -40,6 +41,19 @@ class ProgressTest {
 
     private Path file() {
         return desk.resolve("progress.json");
+    }
+
+    @Test void aKernelFindsTheDeskAboveItsFolderButOtherProgramsAndBuildsDoNot() throws IOException {
+        Path folder = Files.createDirectories(desk.resolve("1-the-problem")).toRealPath();
+        Files.createDirectory(desk.resolve(".given"));
+        Files.createFile(folder.resolve("15-clocks.ipynb"));
+        Progress found = Progress.find(null, Map.of("DISTSYS_KERNEL", "1", "DISTSYS_DEFAULT_DESK", "/other"), folder, means);
+        found.lesson("15-clocks");
+        assertEquals(folder, found.desk().resolve(found.notebook()).getParent());
+        assertEquals(null, Progress.find(null, Map.of(), folder, means).desk());
+        assertEquals(null, Progress.find(null, Map.of("DISTSYS_KERNEL", "1", "DISTSYS_DESK", ""), folder, means).desk());
+        var inAGrader = Map.of("DISTSYS_KERNEL", "1", "DISTSYS_DESK", desk.toString());
+        assertEquals(null, Progress.find(null, inAGrader, desk.getParent(), means).desk());
     }
 
     @Test @DisplayName("is written as docs/progress.md describes it")

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
@@ -33,12 +34,16 @@ public final class Progress {
     /** The path of the notebook that a kernel belongs to; Jupyter Server sets it ({@code SessionManager.get_kernel_env}). */
     private static final String NOTEBOOK = "JPY_SESSION_NAME";
 
+    /** Set by our kernel's specification, for front ends that do not name the notebook, such as VS Code. */
+    private static final String KERNEL = "DISTSYS_KERNEL";
+    /** Marks a desk: tools/course/desk/desk.py. */
+    private static final String ORIGINALS = ".given";
+
     /** Cells that are run to see where one was, and so are no place to go on at. */
     private static final Pattern NO_PLACE = Pattern.compile("\\b(?:lesson|progress)\\s*\\(");
     private static final int LONGEST = 100;
 
-    private static final Progress HERE = of(System.getProperty(DESK_PROPERTY),
-            System.getenv().getOrDefault(DESK, System.getenv(DEFAULT_DESK)), System.getenv(NOTEBOOK), Means.REAL);
+    private static final Progress HERE = find(System.getProperty(DESK_PROPERTY), System.getenv(), Path.of(""), Means.REAL);
 
     /** What a process has: a clock, a place for sentences to the learner, and somebody who does what no cell should wait for. */
     record Means(Clock clock, Consumer<String> told, Executor later) {
@@ -48,7 +53,9 @@ public final class Progress {
 
     private final Path desk;
     private final ProgressFile file;                        // null: nothing is read or written
-    private final String notebook;
+    /** Where the kernel of an unnamed notebook was started; otherwise null. */
+    private Path folder;
+    private String notebook;
     private final Means means;
     private final Set<String> said = new HashSet<>();
     /** What could not be written yet. Each change may be made twice: the second time it changes nothing. */
@@ -88,6 +95,23 @@ public final class Progress {
     }
 
     /**
+     * Front ends start a kernel in its notebook's folder. If they don't name the notebook, only a folder on a desk counts, since graders
+     * start kernels in that way too. An empty {@code DISTSYS_DESK} means that nothing is kept, as in a build.
+     */
+    static Progress find(String property, Map<String, String> variables, Path workingFolder, Means means) {
+        String desk = variables.get(DESK), notebook = variables.get(NOTEBOOK);
+        boolean isSettled = property != null || desk != null && (desk.isBlank() || notebook != null);
+        Path folder = path(workingFolder.toString());
+        for (Path above = folder; !isSettled && variables.containsKey(KERNEL) && above != null; above = above.getParent()) {
+            if (!Files.isDirectory(above.resolve(ORIGINALS))) continue;
+            Progress found = of(above.toString(), null, notebook, means);
+            if (notebook == null) found.folder = folder;
+            return found;
+        }
+        return of(property, desk == null ? variables.get(DEFAULT_DESK) : desk, notebook, means);
+    }
+
+    /**
      * What a process notes, by its property and its environment. The environment counts only where Jupyter has opened a notebook: who
      * builds lessons or runs tests in a terminal of JupyterLab has the learner's desk in the environment, too.
      */
@@ -113,7 +137,7 @@ public final class Progress {
     }
 
     /** The notebook's path on the desk; empty if it lies elsewhere, or is none. */
-    public String notebook() {
+    public synchronized String notebook() {
         return notebook;
     }
 
@@ -123,6 +147,9 @@ public final class Progress {
      */
     public synchronized void lesson(String name) {
         lesson = name;
+        if (desk != null && folder != null && folder.startsWith(desk) && Files.exists(folder.resolve(name + ".ipynb"))) {
+            notebook = desk.relativize(folder.resolve(name + ".ipynb")).toString();
+        }
         state();
     }
 
