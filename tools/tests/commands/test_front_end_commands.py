@@ -12,6 +12,7 @@ from jupyter_client.kernelspec import KernelSpecManager
 from jupyter_client.manager import KernelManager
 
 from course.base.paths import NOTEBOOKS, SOLUTIONS
+from course.desk.server import Server
 from course.install import user_kernel
 
 from .harness import CommandTest, Served, covers
@@ -79,15 +80,15 @@ class Hub(CommandTest):
         variables = without_ours() | {"HOME": str(home), "JUPYTERHUB_USER": "ann",
                                       "JUPYTER_TOKEN": "secret"}
         command = [sys.executable, "-m", "jupyter_server", "--allow-root", f"--port={port}"]
-        with subprocess.Popen(command, cwd=home, env=variables, stderr=subprocess.PIPE,
-                              encoding="utf-8") as server:
+        log = self.folder / "server.log"
+        with (log.open("wb") as output,
+              subprocess.Popen(command, cwd=home, env=variables, stderr=output) as server):
             try:
-                self.assertTrue(any("is running at" in line for line in server.stderr))
+                Server(server, port, log).wait_until_it_answers()
                 served = Served(json.dumps({"port": port, "token": "secret"}))
                 self.assertIn("routes", served.json("/distsys/progress"))
             finally:
                 server.terminate()
-                server.communicate()
         desk = home / "distsys-desk"
         self.assertEqual(desk.stat().st_mode & 0o777, 0o700)
         for lesson in NOTEBOOKS.glob("*/*.ipynb"):
