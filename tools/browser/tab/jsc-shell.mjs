@@ -9,7 +9,8 @@ globalThis.TextDecoder = class {
 globalThis.TextEncoder = class {
   encode(ascii) { return Uint8Array.from(ascii, (letter) => letter.charCodeAt(0)); }
 };
-globalThis.crypto = { getRandomValues: (bytes) => bytes.fill(7) };
+// JJava tells results apart by random ids.
+globalThis.crypto = { getRandomValues: (bytes) => bytes.set(bytes.map(() => 256 * Math.random())) };
 
 const [folder, cellsFile] = globalThis.arguments;
 const { startKernel } = await import(`${folder}/jvm/machine.js`);
