@@ -414,6 +414,23 @@ class DiskValuesTest {
         assertEquals("[] {} 0", locked + " " + recent + " " + array[0]);
     }
 
+    @SuppressWarnings("serial")
+    @Test void soDoTheKeysOfASubclassAndAReversedMap() {
+        class Recent extends LinkedHashMap<String, Integer> {}
+        record Views(Recent map, Set<String> keys, Map<String, Integer> newestFirst) {}
+        var map = new Recent();
+        Views copy = throughDisk(new Views(map, map.keySet(), map.reversed()));
+        for (String key : List.of("a", "b")) copy.map.put(key, 0);
+        assertEquals("{} [a, b] {b=0, a=0}", map + " " + copy.keys + " " + copy.newestFirst);
+    }
+
+    @Test void aHashTableThatIsReorderedAndRefersToItselfIsShared() {
+        record Group(Map<Integer, Object> members) {}
+        var group = new Group(new HashMap<>(1_024));
+        for (int key : List.of(17, 2)) group.members.put(key, new Object[] {group.members});
+        assertNotEquals("", Printed.by(() -> assertSame(group, throughDisk(group))));
+    }
+
     static final class Ranking {
         final TreeSet<Item> order = new TreeSet<>();
         final Map<Item, Integer> rank = new LinkedHashMap<>();

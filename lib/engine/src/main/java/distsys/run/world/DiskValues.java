@@ -25,7 +25,7 @@ public final class DiskValues {
         var parts = new ArrayList<Class<?>>(0);
         Object copy = DeepCopy.of(value, parts::add);
         for (Class<?> part : parts) {
-            if (!WARNED.get(value.getClass()).add(part.getName())) continue;
+            if (!WARNED.get(value.getClass()).add(part.getName() + " " + (copy == value))) continue;
             String name = part == Comparator.class ? "comparator" : part.isHidden() ? "lambda" : Canon.name(part);
             Prints.note("disk", name, "disk().write(\"" + key + "\", …) cannot copy the " + name + " in its value, so later changes to "
                     + (copy == value ? "any part of the value" : "it") + " will survive a crash without being written. " + advice(part));

@@ -48,6 +48,8 @@ public final class DeepCopy {
     private final Map<Object, Object> copies = new IdentityHashMap<>();
     /** Deferred objects, whose copies still hold the originals' parts. */
     private final Queue<Object> unfinished = new ArrayDeque<>(0);
+    /** The copies of hash tables that have been handed out a second time. */
+    private final Map<Object, Object> metAgain = new IdentityHashMap<>(0);
     private final List<Object> views = new ArrayList<>(0);
     /** The views that must be put over a copy of what they show. Only a first pass can find them. */
     private final Map<Object, JdkViews.Link> tiedViews;
@@ -118,6 +120,7 @@ public final class DeepCopy {
     private Object copy(Object value) {
         if (value == null || Immutable.type(value.getClass())) return value;
         Object known = copies.get(value);
+        if (known instanceof HashMap<?, ?> || known instanceof HashSet<?>) metAgain.put(known, value);
         if (known != null) return known;
         depth++;
         JdkViews.Link link = tiedViews.isEmpty() ? null : tiedViews.get(value);
@@ -313,7 +316,7 @@ public final class DeepCopy {
         copy.addAll(Ordering.isStack(original) ? elements.reversed() : elements);
         if (copy.size() != original.size()) return giveUp(original);            // a view of a set that compares by identity
         requireSameOrder(original, copy, elements);
-        if (copy.getClass() == HashSet.class && !areSame(copy, elements)) return new LinkedHashSet<>(elements);
+        if (copy.getClass() == HashSet.class && !areSame(copy, elements)) return instead(copy, new LinkedHashSet<>(elements));
         return copy;
     }
 
@@ -332,8 +335,13 @@ public final class DeepCopy {
         if (isImmutable) return Map.copyOf(copy);
         requireSameOrder(original, copy.keySet(), keys);
         // A hash table's order depends on its capacity, which the copy does not keep.
-        if (copy.getClass() == HashMap.class && !areSame(copy.keySet(), keys)) return fill(new LinkedHashMap<>(), keys, values);
-        return copy;
+        if (copy.getClass() != HashMap.class || areSame(copy.keySet(), keys)) return copy;
+        return instead(copy, fill(new LinkedHashMap<>(), keys, values));
+    }
+
+    /** An element that refers back to its table would keep the discarded one. */
+    private Object instead(Object discarded, Object replacement) {
+        return metAgain.containsKey(discarded) ? giveUp(discarded) : replacement;
     }
 
     /** @param empty the collection or map that will be filled; null if we know of none */

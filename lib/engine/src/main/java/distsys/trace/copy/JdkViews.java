@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.SequencedCollection;
+import java.util.SequencedMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
@@ -38,15 +39,20 @@ public final class JdkViews {
 
     private JdkViews(Collection<Object> parts) {
         for (Object part : parts) {
-            if (!(part instanceof Map<?, ?> map) || !JdkValues.isOfJdk(map.getClass())
-                    || JdkValues.isImmutableCollection(map)) {
-                continue;
-            }
+            if (!(part instanceof Map<?, ?> map) || !hasViewsOfJdk(map)) continue;
             // The JDK's maps return the same view each time.
             viewsOfMaps.put(map.keySet(), new Link(map, copy -> ((Map<?, ?>) copy).keySet()));
             viewsOfMaps.put(map.values(), new Link(map, copy -> ((Map<?, ?>) copy).values()));
             viewsOfMaps.put(map.entrySet(), new Link(map, copy -> ((Map<?, ?>) copy).entrySet()));
         }
+    }
+
+    /** A program's own methods must not run. */
+    private static boolean hasViewsOfJdk(Map<?, ?> map) {
+        if (JdkValues.isOfJdk(map.getClass())) return !JdkValues.isImmutableCollection(map);
+        Layout layout = Layout.of(map.getClass());
+        return Map.class.isAssignableFrom(layout.jdkBase()) && Collections.disjoint(
+                layout.overridden(), List.of("keySet", "values", "entrySet"));
     }
 
     /** Whether a change to {@code other} shows in {@code view}, as far as we can tell. */
@@ -125,10 +131,13 @@ public final class JdkViews {
     private Link link(Object view) {
         Class<?> type = view.getClass();
         if (viewsOfMaps.containsKey(view)) return viewsOfMaps.get(view);
-        if (JdkValues.isView(type) && type.getName().contains("Reverse")
-                && view instanceof SequencedCollection<?> reversed) {
-            return new Link(reversed.reversed(),
+        boolean isReversed = JdkValues.isView(type) && type.getName().contains("Reverse");
+        if (isReversed && view instanceof SequencedCollection<?> elements) {
+            return new Link(elements.reversed(),
                     copy -> ((SequencedCollection<?>) copy).reversed());
+        }
+        if (isReversed && view instanceof SequencedMap<?, ?> map) {
+            return new Link(map.reversed(), copy -> ((SequencedMap<?, ?>) copy).reversed());
         }
         if (!isWrapper(type)) return null;
         // Its other fields hold a checked collection's element type, or the bounds of a submap.
