@@ -58,7 +58,7 @@ CONTRIBUTORS = {"test", "lint", "bench", "gallery"}
 AUTHORS = {"build", "site", "handout", "nbgrader", "new-lesson", "new-exercise"}
 if INSTALLED or not OURS:
     VERBS = {verb: known for verb, known in VERBS.items() if verb not in CONTRIBUTORS}
-NAME = COMMAND.removeprefix("./")  # how messages begin
+NAME = COMMAND.rpartition("/")[2]  # how messages begin
 # Set when the verb is restarted inside the private environment, after set-up.
 INSIDE = "COURSE_INSIDE"
 

@@ -13,7 +13,7 @@ from pathlib import Path
 
 from .base.cli_parser import Parser
 from .base.failure import NO, YES, Failure
-from .base.paths import COMMAND, ELSEWHERE, ROOT, STATE, shown
+from .base.paths import COMMAND, DESK, ELSEWHERE, ROOT, SHARED, STATE, shown
 from .base.say import counted, result
 from .base.steps import due, stamped
 from .content.lessons import all_lessons, notebook_of
@@ -91,6 +91,8 @@ def disk() -> Finding:
 
 
 def writable() -> Finding:
+    if SHARED:
+        return Finding("folder", True, f"{ROOT}, shared and read-only; your desk is {DESK}")
     return Finding("folder", os.access(ROOT, os.W_OK), f"{ROOT}", ELSEWHERE)
 
 

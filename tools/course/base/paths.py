@@ -38,22 +38,35 @@ MODULES = (ENGINE, LIBRARY, WILD)  # of Maven; each depends on those before it
 WEB = ROOT / "web"
 WELCOME = min(NOTEBOOKS.glob("[0-9]*/[0-9]*.ipynb"), default=NOTEBOOKS / "0-start-here" / "00-start-here.ipynb")
 
-# The learner's own: working copies of the lessons, answers, progress. Kernels hear of it by the same variable.
-DESK = Path(os.environ.get("DISTSYS_DESK") or COURSE / "desk").resolve()
-
 # Everything that ./course makes for itself; deleting this folder undoes set-up.
 STATE = COURSE / ".course"
+# Whether someone else has set the course up for many users, as on a hub: docs/hub.md.
+SHARED = os.path.exists(STATE / "prefix") and not os.access(STATE, os.W_OK)
+HUB_DESK = "distsys-desk"  # in the folder that a student's server shows, which is usually their home
+
+
+def default_desk() -> Path:
+    """In a shared course, the desk around the current folder, or else the one in the user's home."""
+    if not SHARED or os.access(COURSE / "desk", os.W_OK):
+        return COURSE / "desk"
+    here = Path(os.environ.get("PWD", "/"))  # unlike Path.cwd(), it cannot fail; ./course is a shell script, so it is set
+    own = (folder for folder in (here, *here.parents) if os.access(folder / ".given", os.W_OK))
+    return next(own, Path(os.path.expanduser("~")) / HUB_DESK)
+
+
+# The learner's own: working copies of the lessons, answers, progress. Kernels hear of it by the same variable.
+DESK = Path(os.environ.get("DISTSYS_DESK") or default_desk()).resolve()
+
 STAMPS = STATE / "stamps"
-# What commands make as they run. On a hub the course is read-only, so this is in each user's cache.
-SCRATCH = (STATE if os.access(STATE, os.W_OK) or not os.path.exists(STATE)
-           else Path(os.environ.get("XDG_CACHE_HOME") or os.path.expanduser("~/.cache")) / "distsys")
+# What commands make as they run.
+SCRATCH = Path(os.environ.get("XDG_CACHE_HOME") or os.path.expanduser("~/.cache")) / "distsys" if SHARED else STATE
 LOGS = SCRATCH / "log"
 VENV = STATE / "venv"
 
 # The installed command notes here which package it has unpacked (tools/installed/unpacking.py).
 INSTALLED = (ROOT / ".course" / "package").exists()
 # What a person types to call us. Messages name it; those of the library do by the variable, which all that we start inherits.
-COMMAND = "distsys" if INSTALLED else "./course"
+COMMAND = "distsys" if INSTALLED else str(ROOT / "course") if SHARED else "./course"
 UPDATE = "pipx reinstall distsys" if INSTALLED else "git pull"
 # What to do where our folder may not be written.
 ELSEWHERE = f"{'set XDG_DATA_HOME to' if INSTALLED else 'clone the course into'} a folder of your own"

@@ -4,14 +4,13 @@ import shutil
 from pathlib import Path
 
 from ..base.failure import Failure
-from ..base.paths import COURSE, TOOLS, WEB
+from ..base.paths import COURSE, HUB_DESK, TOOLS, WEB
 from ..base.say import progress
 from ..base.steps import Step, digest, write_atomically
 from . import editor, environment, practice_script
 from .jupyter_settings import SERVER_MODULE
 
 NAME = "distsys-course"
-HUB_DESK = "distsys-desk"  # in the folder that a student's server shows
 # Binder's or a hub's server has neither our variables nor our path, and its terminals must not inherit them.
 # A hub sets JUPYTERHUB_USER: https://jupyterhub.readthedocs.io/en/stable/reference/spawners.html
 LOADER = '''"""Written by the course's set-up. It loads tools/course/lab_server.py."""

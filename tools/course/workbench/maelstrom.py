@@ -11,14 +11,14 @@ from pathlib import Path
 
 from ..base.cli_parser import Parser
 from ..base.failure import INTERRUPTED, WRONG_USE, Failure
-from ..base.paths import COMMAND, INSTALLED, ROOT, SCRATCH
+from ..base.paths import COMMAND, INSTALLED, ROOT, SCRATCH, SHARED
 from ..base.process import without_java_options
 from ..base.say import progress
 from ..base.steps import write_atomically
 from ..install import jdk, library, setup
 from . import executable, node
 
-STORE = Path("store") if INSTALLED else ROOT / "store"  # as Maelstrom, in the folder where the command is typed
+STORE = Path("store") if INSTALLED or SHARED else ROOT / "store"  # as Maelstrom, in the folder where the command is typed
 HEAP = ("-Xmx2g", "-Xmn32m", "-XX:+UseSerialGC")  # many short collections: a pause of the bench is a delay of every message
 PATIENCE = 20  # seconds for the bench to end its nodes, once it was told to stop
 WORKLOADS = ("broadcast", "echo", "g-counter", "g-set", "kafka", "lin-kv", "pn-counter", "txn-list-append", "txn-rw-register", "unique-ids")

@@ -11,7 +11,7 @@ from pathlib import Path
 from jupyter_client.kernelspec import KernelSpecManager
 from jupyter_client.manager import KernelManager
 
-from course.base.paths import NOTEBOOKS, SOLUTIONS
+from course.base.paths import NOTEBOOKS, SOLUTIONS, TOOLS
 from course.desk.server import Server
 from course.install import user_kernel
 
@@ -72,6 +72,30 @@ class PlainClient(CommandTest):
 
 
 class Hub(CommandTest):
+    def test_a_kernel_ends_when_its_server_is_killed(self):
+        """The kernel inherits the launcher's output, so that stays open until both have ended."""
+        launcher = ("import os; from jupyter_client.manager import start_new_kernel\n"
+                    "start_new_kernel(kernel_name='distsys', startup_timeout=120)\n"
+                    "os._exit(0)")
+        variables = without_ours() | {"JUPYTER_RUNTIME_DIR": str(self.folder)}
+        subprocess.run([sys.executable, "-c", launcher], env=variables, cwd=self.folder,
+                       capture_output=True, check=True, timeout=180)
+
+    def test_a_students_commands_use_their_own_folders(self):
+        self.write("course/.course/prefix", "")
+        (self.folder / "other/.given").mkdir(parents=True)
+        # No folder is read-only to root, so this stands in for the file system.
+        code = ("import os; access = os.access\n"
+                "os.access = lambda path, mode: 'course' not in path.parts and access(path, mode)\n"
+                "from course.base import paths; print(paths.DESK, paths.LOGS, sep='\\n')")
+        for folder, desk in (("", "distsys-desk"), ("other/unit", "other")):
+            variables = {"HOME": str(self.folder), "PWD": str(self.folder / folder),
+                         "DISTSYS_FOLDER": str(self.folder / "course")}
+            found = subprocess.check_output([sys.executable, "-c", code], env=variables, cwd=TOOLS,
+                                            text=True).splitlines()
+            self.assertEqual(found, [str(self.folder / place)
+                                     for place in (desk, ".cache/distsys/log")])
+
     def test_a_students_first_server_fills_a_private_desk(self):
         home = self.folder / "home"
         home.mkdir()

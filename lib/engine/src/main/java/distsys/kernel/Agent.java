@@ -33,6 +33,18 @@ public final class Agent {
         }
         hooks.check();
         ShortcutHooks.install(instrumentation);
+        endWithLauncher();
+    }
+
+    /**
+     * A hub stops a server without letting it shut its kernels down. Jupyter names the launcher so that a kernel can end with it:
+     * launch_kernel in jupyter_client/launcher.py. Other processes may only have inherited the variable.
+     */
+    private static void endWithLauncher() {
+        String launcher = System.getenv("JPY_PARENT_PID");
+        if (launcher == null) return;
+        ProcessHandle.current().parent().filter(parent -> launcher.equals(String.valueOf(parent.pid())))
+                .ifPresent(parent -> parent.onExit().thenRun(() -> System.exit(1)));
     }
 
     /** Called for {@code -javaagent}, also in JVMs that have no kernel, such as the grader's. */
