@@ -8,11 +8,12 @@ import re
 import signal
 import sys
 import traceback
+from contextlib import suppress
 from types import FrameType, ModuleType
 
 from .base import locales
 from .base.failure import INTERRUPTED, NO, OUR_FAULT, WRONG_USE, YES, Failure
-from .base.paths import COMMAND, INSTALLED, LOGS, OURS, ROOT, shown
+from .base.paths import COMMAND, DESK, INSTALLED, LOGS, OURS, ROOT, SHARED, shown
 from .base.process import JAVA_OPTION_VARIABLES
 from .base.say import clear, progress, result
 from .content import syllabus
@@ -111,6 +112,9 @@ def dispatch(arguments: list[str]) -> int:
         python = str(environment.python())
         os.execv(python, [python, "-X", "utf8", *sys.argv])
     environment.isolate()
+    if SHARED:  # before any command makes it with the usual mode: other students may be able to enter this one's home
+        with suppress(OSError):
+            DESK.mkdir(mode=0o700, parents=True, exist_ok=True)
     return importlib.import_module(f"course.{module_name}").main(rest)
 
 

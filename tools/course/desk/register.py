@@ -2,7 +2,7 @@
 
 from ..base.cli_parser import Parser
 from ..base.failure import YES
-from ..base.paths import DESK, SHARED
+from ..base.paths import DESK
 from ..base.say import result
 from ..install import kernel, user_kernel
 from .lab import tidy_desk
@@ -15,8 +15,6 @@ def parser() -> Parser:
 
 def main(arguments: list[str]) -> int:
     parser().parse_args(arguments)
-    if SHARED:  # other students may be able to enter this one's home
-        DESK.mkdir(mode=0o700, parents=True, exist_ok=True)
     tidy_desk()
     copy = user_kernel.register(kernel.specification_file())
     result(f'The kernel "{kernel.DISPLAY_NAME}" is registered in {copy.parent}.')

@@ -128,8 +128,11 @@ def main(arguments: list[str]) -> int:
         for name, instead in INSTEAD.items():
             if getattr(options, name.replace("-", "_")):
                 progress(f"  note: --{name} does nothing here; {instead}")
+    store = Path(options.store).expanduser()
+    if not os.access(next(place for place in (store, *store.absolute().parents) if os.path.exists(place)), os.W_OK):
+        raise Failure(f"maelstrom: {store.absolute()} cannot be written; name a folder of your own with --store.", WRONG_USE)
     setup.library_only()
-    words, command, class_path = [options.verb, "--store", str(Path(options.store).expanduser())], [], [str(library.JAR)]
+    words, command, class_path = [options.verb, "--store", str(store)], [], [str(library.JAR)]
     if options.json:
         words += ["--json", "yes"]
     if options.verb == "glomers":
