@@ -1,6 +1,6 @@
 // Runs in `jsc`, JavaScriptCore's shell: starts the site's kernel without a browser, runs the cells
 // of a JSON file, and prints their messages as JSON. The shell lacks the web's APIs.
-/* global readFile, print */
+/* global readFile */
 
 const escaped = (byte) => `%${byte.toString(16).padStart(2, '0')}`;
 globalThis.TextDecoder = class {
