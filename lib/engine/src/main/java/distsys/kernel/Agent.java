@@ -2,8 +2,10 @@ package distsys.kernel;
 
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * The Java agent in the library's jar. The manifest names it as {@code Launcher-Agent-Class}, so the JVM calls it
@@ -42,9 +44,19 @@ public final class Agent {
      */
     private static void endWithLauncher() {
         String launcher = System.getenv("JPY_PARENT_PID");
-        if (launcher == null) return;
-        ProcessHandle.current().parent().filter(parent -> launcher.equals(String.valueOf(parent.pid())))
-                .ifPresent(parent -> parent.onExit().thenRun(() -> System.exit(1)));
+        if (launcher == null || !isChildOf(launcher)) return;
+        // Not ProcessHandle.onExit, for which a launcher that nobody has reaped is still alive.
+        Thread.ofPlatform().daemon().name("watching the launcher").start(() -> {
+            while (isChildOf(launcher)) {
+                Thread.interrupted();           // after a cell has interrupted every thread, parking would return at once
+                LockSupport.parkNanos(Duration.ofSeconds(2).toNanos());
+            }
+            System.exit(1);
+        });
+    }
+
+    private static boolean isChildOf(String pid) {
+        return ProcessHandle.current().parent().filter(parent -> pid.equals(String.valueOf(parent.pid()))).isPresent();
     }
 
     /** Called for {@code -javaagent}, also in JVMs that have no kernel, such as the grader's. */

@@ -91,7 +91,8 @@ public final class TableJson<N extends Node<?>> {
     private void writeMessage(int number) {
         if (messages.has(String.valueOf(number))) return;
         Envelope envelope = game.table().message(number);
-        String name = game.effects().nameOf(number), text = name.substring((envelope.from() + ">" + envelope.to() + " ").length());
+        String name = game.effects().nameOf(number), route = envelope.from() + ">" + envelope.to() + " ";
+        String text = name.startsWith(route) ? name.substring(route.length()) : "(empty)";
         describe(messages.putObject(String.valueOf(number)), envelope.message(), text).put("name", name).put("text", text)
                 .put("from", envelope.from().index()).put("to", envelope.to().index());
     }
