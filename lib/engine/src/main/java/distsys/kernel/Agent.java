@@ -13,6 +13,8 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class Agent {
 
+    private static final long WATCH_NANOS = Duration.ofSeconds(2).toNanos();
+
     private Agent() {}
 
     /**
@@ -47,12 +49,21 @@ public final class Agent {
         if (launcher == null || !isChildOf(launcher)) return;
         // Not ProcessHandle.onExit, for which a launcher that nobody has reaped is still alive.
         Thread.ofPlatform().daemon().name("watching the launcher").start(() -> {
-            while (isChildOf(launcher)) {
+            while (!isOrphanOf(launcher)) {
                 Thread.interrupted();           // after a cell has interrupted every thread, parking would return at once
-                LockSupport.parkNanos(Duration.ofSeconds(2).toNanos());
+                LockSupport.parkNanos(WATCH_NANOS);
             }
             System.exit(1);
         });
+    }
+
+    /** False if we cannot tell, because a cell has used up the heap, or the file descriptors that reading /proc needs. */
+    private static boolean isOrphanOf(String pid) {
+        try {
+            return !isChildOf(pid) && ProcessHandle.of(ProcessHandle.current().pid()).isPresent() && !isChildOf(pid);
+        } catch (OutOfMemoryError full) {
+            return false;
+        }
     }
 
     private static boolean isChildOf(String pid) {
