@@ -1,7 +1,7 @@
 """Runs the cells of a text notebook in the kernel `distsys` and lets the kernel exit by itself (its recording is written then)."""
 
-import signal
 import os
+import signal
 import sys
 from pathlib import Path
 

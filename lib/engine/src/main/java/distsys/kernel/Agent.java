@@ -2,18 +2,14 @@ package distsys.kernel;
 
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * The Java agent in the library's jar. The manifest names it as {@code Launcher-Agent-Class}, so the JVM calls it
  * before the kernel's main class, with no option on the command line; {@code -javaagent:distsys.jar} works as well.
  */
 public final class Agent {
-
-    private static final long WATCH_NANOS = Duration.ofSeconds(2).toNanos();
 
     private Agent() {}
 
@@ -37,37 +33,7 @@ public final class Agent {
         }
         hooks.check();
         ShortcutHooks.install(instrumentation);
-        endWithLauncher();
-    }
-
-    /**
-     * A hub stops a server without letting it shut its kernels down. Jupyter names the launcher so that a kernel can end with it:
-     * launch_kernel in jupyter_client/launcher.py. Other processes may only have inherited the variable.
-     */
-    private static void endWithLauncher() {
-        String launcher = System.getenv("JPY_PARENT_PID");
-        if (launcher == null || !isChildOf(launcher)) return;
-        // Not ProcessHandle.onExit, for which a launcher that nobody has reaped is still alive.
-        Thread.ofPlatform().daemon().name("watching the launcher").start(() -> {
-            while (!isOrphanOf(launcher)) {
-                Thread.interrupted();           // after a cell has interrupted every thread, parking would return at once
-                LockSupport.parkNanos(WATCH_NANOS);
-            }
-            System.exit(1);
-        });
-    }
-
-    /** False if we cannot tell, because a cell has used up the heap, or the file descriptors that reading /proc needs. */
-    private static boolean isOrphanOf(String pid) {
-        try {
-            return !isChildOf(pid) && ProcessHandle.of(ProcessHandle.current().pid()).isPresent() && !isChildOf(pid);
-        } catch (OutOfMemoryError full) {
-            return false;
-        }
-    }
-
-    private static boolean isChildOf(String pid) {
-        return ProcessHandle.current().parent().filter(parent -> pid.equals(String.valueOf(parent.pid()))).isPresent();
+        LauncherWatch.start();
     }
 
     /** Called for {@code -javaagent}, also in JVMs that have no kernel, such as the grader's. */

@@ -32,6 +32,7 @@ import java.util.TreeSet;
 final class Stored {
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+    private static final Set<String> COLLECTIONS = Set.of("list", "linked list", "heap", "deque", "set", "sorted set", "map", "sorted map");
 
     private Stored() {}
 
@@ -85,7 +86,7 @@ final class Stored {
         if (json.isInt()) return json.intValue();
         var rest = new ArrayList<>();
         String kind = json.get(0).textValue();
-        if (kind.matches(".*(list|set|map|heap|deque)")) for (int i = 1; i < json.size(); i++) rest.add(value(json.get(i)));
+        if (COLLECTIONS.contains(kind)) for (int i = 1; i < json.size(); i++) rest.add(value(json.get(i)));
         return switch (kind) {
             case "long" -> json.get(1).longValue();
             case "double" -> json.get(1).doubleValue();

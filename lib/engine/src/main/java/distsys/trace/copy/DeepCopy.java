@@ -48,8 +48,8 @@ public final class DeepCopy {
     private final Map<Object, Object> copies = new IdentityHashMap<>();
     /** Deferred objects, whose copies still hold the originals' parts. */
     private final Queue<Object> unfinished = new ArrayDeque<>(0);
-    /** The copies of hash tables that have been handed out a second time. */
-    private final Map<Object, Object> metAgain = new IdentityHashMap<>(0);
+    /** The copies of hash tables that have been handed out a second time. Few values have any. */
+    private Map<Object, Object> metAgain;
     private final List<Object> views = new ArrayList<>(0);
     /** The views that must be put over a copy of what they show. Only a first pass can find them. */
     private final Map<Object, JdkViews.Link> tiedViews;
@@ -120,7 +120,10 @@ public final class DeepCopy {
     private Object copy(Object value) {
         if (value == null || Immutable.type(value.getClass())) return value;
         Object known = copies.get(value);
-        if (known instanceof HashMap<?, ?> || known instanceof HashSet<?>) metAgain.put(known, value);
+        if (known instanceof HashMap<?, ?> || known instanceof HashSet<?>) {
+            if (metAgain == null) metAgain = new IdentityHashMap<>();
+            metAgain.put(known, value);
+        }
         if (known != null) return known;
         depth++;
         JdkViews.Link link = tiedViews.isEmpty() ? null : tiedViews.get(value);
@@ -341,7 +344,7 @@ public final class DeepCopy {
 
     /** An element that refers back to its table would keep the discarded one. */
     private Object instead(Object discarded, Object replacement) {
-        return metAgain.containsKey(discarded) ? giveUp(discarded) : replacement;
+        return metAgain != null && metAgain.containsKey(discarded) ? giveUp(discarded) : replacement;
     }
 
     /** @param empty the collection or map that will be filled; null if we know of none */
