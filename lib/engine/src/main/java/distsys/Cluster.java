@@ -9,6 +9,7 @@ import distsys.platform.Platform;
 import distsys.run.Distance;
 import distsys.run.Distribution;
 import distsys.run.Fault;
+import distsys.run.FaultModel;
 import distsys.run.FaultPlan;
 import distsys.run.Outcome;
 import distsys.run.Prints;
@@ -21,6 +22,8 @@ import distsys.run.Thrown;
 import distsys.run.Uplink;
 import distsys.run.live.LiveRun;
 import distsys.run.live.Processes;
+import distsys.run.search.FaultSource;
+import distsys.run.sim.Controls;
 import distsys.run.sim.Shrinker;
 import distsys.run.sim.Simulation;
 import distsys.run.sim.ThreadWatch.Escape;
@@ -520,6 +523,42 @@ public final class Cluster<N extends Node<?>> {
     public Sweep<N> seeds(long first, long last) {
         warnOfSkippedServers();                             // here too, since the runs may take place in another JVM
         return new Sweep<>(this, first, last);
+    }
+
+    /**
+     * Looks for a few faults that break this cluster. Each run has a short chain of them among the servers: cuts, lost, late and repeated
+     * messages, crashes and pauses, many of them aimed at the nodes' own messages and syncs. Then everything heals. A run fails if a
+     * handler throws, if a claim of {@link #always} breaks, or if the goal is not met within 10 s of the last fault.
+     *
+     * @param goal  what must come true in the end, such as {@code "all have decided"}
+     * @param isMet is asked after each event once the faults have ended, and sees every node, clients included
+     */
+    public FaultSearch<N> searchFaults(String goal, Predicate<? super List<N>> isMet) {
+        Objects.requireNonNull(isMet, "searchFaults(goal, …) needs to know when the goal is met: nodes -> …");
+        if (!supervision().aimed().isEmpty() || wanted.over() != null) {
+            throw new IllegalStateException("searchFaults(…) chooses the faults and the end of each run itself; leave out"
+                    + " until(nodes -> …) and the faults that are aimed at a role");
+        }
+        return new FaultSearch<>(this, goal, isMet, FaultModel.among(splits().servers()), FaultSearch.STEPS);
+    }
+
+    long ownSeed() {
+        return settings.seed();
+    }
+
+    /** These faults come after those that are drawn for the seed, as they do in {@link #underFaults}. */
+    Cluster<N> faultsLast(List<Fault> last) {
+        return drawn == DeferredFaults.NONE ? faults(last) : faults(_ -> last);
+    }
+
+    /** One run of a search, which has {@code steps} for its recovery. */
+    Outcome<N> underFaults(FaultSource faults, FaultModel model, long steps, Predicate<List<N>> isMet) {
+        Settings own = seed(faults.seed()).planned().withEvents(steps).withKeep(Settings.KEEP, false).withStrict(false);
+        var simulation = new Simulation<N>(faults.applyTo(own, model), ids(), factories, wanted);
+        var controls = new Controls(simulation);
+        controls.deferText();
+        faults.attach(controls, model, isHealed -> isHealed && isMet.test(Controls.instances(simulation)));
+        return outcome(simulation);
     }
 
     Run<N> runQuietly(long seed) {

@@ -3,12 +3,14 @@ package distsys.exercise;
 import distsys.judge.grade.Trial;
 import distsys.model.Node;
 import distsys.model.NodeId;
+import distsys.run.FaultModel.Cue;
 import distsys.run.Outcome;
 import distsys.run.Settings;
 import distsys.run.sim.Steering;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
+import distsys.trace.lazy.LazyList;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -77,6 +79,35 @@ public final class Interview {
         }
     }
 
+    /** Says what to ask now; the questions' own times do not count. */
+    public interface Asker {
+        List<Question> questions(boolean afterFaults);
+    }
+
+    /** Asks when a fault search cues it, and again and again after the last fault. */
+    private static final class CuedClient extends Client {
+
+        private record Again() {}
+
+        private static final Duration PERIOD = Duration.ofMillis(100);
+
+        private final transient Asker asker;
+
+        CuedClient(Asker asker) {
+            super(List.of());
+            this.asker = asker;
+        }
+
+        @Override protected void receive(NodeId from, Object msg) {
+            if (!(msg instanceof Cue || msg instanceof Again)) {
+                super.receive(from, msg);
+                return;
+            }
+            for (Question next : asker.questions(msg != Cue.REQUEST)) send(NodeId.of(next.node()), next.said());
+            if (msg != Cue.REQUEST) after(PERIOD, new Again());
+        }
+    }
+
     private final int size;
     private final Outcome<Node<?>> outcome;
     private final List<Answer> answers = new ArrayList<>();
@@ -96,15 +127,20 @@ public final class Interview {
         this(trial, size, settings, () -> new PollingClient(queue), nemesis);
     }
 
+    /** The same in a fault search, whose model must cue the client, node {@code size}. */
+    public Interview(Trial<? extends Node<?>> trial, int size, Settings settings, Asker asker) {
+        this(trial, size, settings, () -> new CuedClient(asker), null);
+    }
+
     private Interview(Trial<? extends Node<?>> trial, int size, Settings settings, Supplier<Client> asker,
                       Predicate<Steering> nemesis) {
         this.size = size;
         // One supplier for all: nodes that are made in one go are a group, and so the members.
         List<Supplier<? extends Node<?>>> nodes = new ArrayList<>(Collections.nCopies(size, trial.nodes()));
         nodes.add(asker);
-        outcome = trial.run(size, settings, nodes, nemesis);
-        NodeId client = trace().nodes().get(size);
-        List<Event> events = trace().ofKind(Kind.DELIVER).stream().filter(e -> e.node().equals(client)).toList();
+        // Without a strict digest, only the messages that a check reads are written as text.
+        outcome = trial.run(size, settings.withStrict(false), nodes, nemesis);
+        List<Event> events = select(e -> e.kind() == Kind.DELIVER && e.node().index() == size);
         List<Client.Heard> heard = ((Client) outcome.nodes().get(size)).heard;
         for (int i = 0; i < heard.size(); i++) {
             answers.add(new Answer(heard.get(i).from(), heard.get(i).said(), i < events.size() ? events.get(i) : null));
@@ -137,8 +173,15 @@ public final class Interview {
 
     /** What the nodes sent to each other from this time on. */
     public List<Event> sent(Duration since) {
-        return trace().ofKind(Kind.SEND).stream()
-                .filter(e -> e.time() >= since.toNanos() && e.from().index() < size && e.to().index() < size).toList();
+        long from = since.toNanos();
+        return select(e -> e.kind() == Kind.SEND && e.time() >= from && e.from().index() < size && e.to().index() < size);
+    }
+
+    /** The events that pass a test, which must not look at their messages. */
+    public List<Event> select(Predicate<Event> test) {
+        var found = new ArrayList<Event>();
+        for (Event e : LazyList.outline(trace().events())) if (test.test(e)) found.add(trace().events().get((int) e.seq()));
+        return found;
     }
 
     /** All nodes but this one, of so many. */

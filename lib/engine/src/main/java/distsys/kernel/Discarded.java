@@ -15,9 +15,10 @@ import jdk.jshell.VarSnippet;
 final class Discarded {
 
     /** The classes whose settings return a copy. {@code DiscardedTest} checks that none is missing. */
-    static final Set<String> VALUES = Set.of("Atlas", "Beliefs", "Busy", "Checklist", "Cluster", "ClusterView", "Exploration", "GameLevel",
-            "Grid", "LoadTest", "LogBlocks", "LogBook", "Options", "Population", "Program", "Queues", "RuleSwitch", "Run", "RunStory",
-            "Scope", "Settings", "Showpiece", "Sketch", "SpaceTime", "StateGraph", "StateTimeline", "Timeline", "Touch", "Walk");
+    static final Set<String> VALUES = Set.of("Atlas", "Beliefs", "Busy", "Checklist", "Cluster", "ClusterView", "Exploration", "FaultModel",
+            "FaultSearch", "GameLevel", "Grid", "LoadTest", "LogBlocks", "LogBook", "Options", "Population", "Program", "Queues",
+            "RuleSwitch", "Run", "RunStory", "Scope", "Settings", "Showpiece", "Sketch", "SpaceTime", "StateGraph", "StateTimeline",
+            "Timeline", "Touch", "Walk");
 
     /** {@code run()} and {@code orThrow()} are called for their effect. */
     private static final Pattern CALL = Pattern.compile("(\\w+)\\s*\\.\\s*(?!(?:run|orThrow)\\b)(\\w+)\\s*\\(");

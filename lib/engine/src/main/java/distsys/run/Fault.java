@@ -3,9 +3,9 @@ package distsys.run;
 import distsys.trace.Canon;
 import distsys.trace.Times;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 /**
  * Something that goes wrong at a set time: plain data, so that a plan of faults can be written by hand, drawn by a seed, kept in a
@@ -31,6 +31,9 @@ public sealed interface Fault {
 
     /** Why this engine cannot carry it out, and what to do instead; null if it can. */
     default String refusal(Engine engine) {
+        if ((this instanceof OnArrival || this instanceof LateTimers) && engine != Engine.SIMULATOR) {
+            return "only the simulator can intercept messages and timers; use a Cut, a Clog or a Pause";
+        }
         return this instanceof OfMessage && engine != Engine.SIMULATOR
                 ? "in real time each run sends other messages, so no single one can be picked; run in the simulator" : null;
     }
@@ -65,6 +68,18 @@ public sealed interface Fault {
         MessageName message();
     }
 
+    /** A fault of the messages that arrive meanwhile on some links, whenever they were sent. */
+    interface OnArrival {
+        /** The senders. */
+        List<Integer> from();
+
+        /** The receivers. */
+        List<Integer> to();
+
+        /** The name of the messages' record, class or enum constant; null for all messages. */
+        String type();
+    }
+
     /** Nothing passes between the nodes of {@code side} and the others. A message is lost if the link is cut when it is sent or when it would arrive. */
     record Partition(Duration at, Duration until, List<Integer> side) implements Fault {
         public Partition {
@@ -88,6 +103,44 @@ public sealed interface Fault {
             span(at, Objects.requireNonNull(until, "a clog must end: what is held back for ever is a cut"));
             from = sorted(from);
             to = sorted(to);
+        }
+    }
+
+    /** Messages of this type are lost, while others on the same links arrive. */
+    record Drop(Duration at, Duration until, List<Integer> from, List<Integer> to, String type) implements Fault, OnArrival {
+        public Drop {
+            span(at, until);
+            from = sorted(from);
+            to = sorted(to);
+        }
+    }
+
+    /** Messages of this type are held back. They arrive within 1 ms after {@code until}, in random order unless links are FIFO. */
+    record Hold(Duration at, Duration until, List<Integer> from, List<Integer> to, String type) implements Fault, OnArrival {
+        public Hold {
+            span(at, until);
+            from = sorted(from);
+            to = sorted(to);
+        }
+    }
+
+    /** Messages of this type arrive, and arrive again within 1 ms after {@code until}. */
+    record Repeat(Duration at, Duration until, List<Integer> from, List<Integer> to, String type) implements Fault, OnArrival {
+        /** Only this many are repeated: the first ones. */
+        public static final int MOST = 16;
+
+        public Repeat {
+            span(at, until);
+            from = sorted(from);
+            to = sorted(to);
+        }
+    }
+
+    /** The timers of these nodes do not fire until {@code until}, as if their timer threads were starved. Messages are still handled. */
+    record LateTimers(Duration at, Duration until, List<Integer> nodes) implements Fault {
+        public LateTimers {
+            span(at, until);
+            nodes = sorted(nodes);
         }
     }
 
@@ -363,13 +416,18 @@ public sealed interface Fault {
     }
 
     private static List<Integer> sorted(List<Integer> nodes) {
-        return nodes.stream().sorted().distinct().toList();
+        for (int i = 1; i < nodes.size(); i++) {
+            if (nodes.get(i - 1) >= nodes.get(i)) return nodes.stream().sorted().distinct().toList();
+        }
+        return List.copyOf(nodes);                                  // a search makes many faults, whose nodes are in order already
     }
 
     /** The indices of the nodes it names. */
     default List<Integer> nodes() {
         return switch (this) {
             case OfMessage f -> List.of(f.message().from(), f.message().to());
+            case OnArrival f -> both(f.from(), f.to());
+            case LateTimers f -> f.nodes();
             case Partition f -> f.side();
             case Cut f -> both(f.from(), f.to());
             case Clog f -> both(f.from(), f.to());
@@ -396,6 +454,8 @@ public sealed interface Fault {
     }
 
     private static List<Integer> both(List<Integer> a, List<Integer> b) {
-        return Stream.concat(a.stream(), b.stream()).toList();
+        var all = new ArrayList<>(a);
+        all.addAll(b);
+        return List.copyOf(all);
     }
 }

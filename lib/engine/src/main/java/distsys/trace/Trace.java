@@ -1,6 +1,7 @@
 package distsys.trace;
 
 import distsys.model.NodeId;
+import distsys.trace.lazy.LazyList;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,7 +44,7 @@ public record Trace(Map<String, String> settings, List<NodeId> nodes, List<Event
     public Trace {
         settings = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(settings));
         nodes = List.copyOf(nodes);
-        events = List.copyOf(events);
+        events = events instanceof LazyList ? events : List.copyOf(events);
         changes = java.util.Collections.unmodifiableMap(new TreeMap<>(changes));
         clocks = java.util.Collections.unmodifiableMap(new TreeMap<>(clocks));
     }
@@ -110,10 +111,11 @@ public record Trace(Map<String, String> settings, List<NodeId> nodes, List<Event
     }
 
     private int find(long seq) {
+        List<Event> outline = LazyList.outline(events);
         int low = 0, high = events.size() - 1;
         while (low <= high) {
             int middle = (low + high) >>> 1;
-            long found = events.get(middle).seq();
+            long found = outline.get(middle).seq();
             if (found == seq) return middle;
             if (found < seq) low = middle + 1; else high = middle - 1;
         }
@@ -160,7 +162,8 @@ public record Trace(Map<String, String> settings, List<NodeId> nodes, List<Event
     /** The events of one kind among those that were kept. It costs a look at each event. */
     public List<Event> keptOfKind(Kind kind) {
         var found = new ArrayList<Event>();
-        for (Event e : events) if (e.kind() == kind) found.add(e);
+        List<Event> outline = LazyList.outline(events);
+        for (int i = 0; i < outline.size(); i++) if (outline.get(i).kind() == kind) found.add(events.get(i));
         return found;
     }
 
@@ -178,7 +181,7 @@ public record Trace(Map<String, String> settings, List<NodeId> nodes, List<Event
 
     /** When the last event that was kept happened, in nanoseconds; 0 for an empty trace. */
     public long end() {
-        return events.isEmpty() ? 0 : events.getLast().time();
+        return events.isEmpty() ? 0 : LazyList.outline(events).getLast().time();
     }
 
     /** True if the recorder kept every event. */
@@ -193,7 +196,7 @@ public record Trace(Map<String, String> settings, List<NodeId> nodes, List<Event
 
     /** The number of the last event that was kept; -1 if there is none. */
     private long last() {
-        return events.isEmpty() ? -1 : events.getLast().seq();
+        return events.isEmpty() ? -1 : LazyList.outline(events).getLast().seq();
     }
 
     /**

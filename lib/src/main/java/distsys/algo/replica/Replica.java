@@ -75,7 +75,9 @@ public abstract class Replica<M> extends Node<Object> {
 
     /** The other servers, by index. */
     protected final List<NodeId> others() {
-        return group().stream().filter(server -> !server.equals(id())).toList();
+        var others = new ArrayList<>(group());
+        others.remove(id());
+        return List.copyOf(others);
     }
 
     /** This server has won the election of this term. */

@@ -6,6 +6,7 @@ import distsys.run.Fault;
 import distsys.run.sim.Steering;
 import distsys.trace.Event;
 import distsys.trace.Kind;
+import distsys.trace.lazy.LazyList;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
@@ -38,7 +39,7 @@ abstract class Adversary implements Predicate<Steering> {
     /** The first move. */
     abstract void begin();
 
-    /** Called for every event. */
+    /** Called for every event. Its message may have no text. */
     abstract void observe(Event e);
 
     /** What it has done in the run. */
@@ -50,7 +51,7 @@ abstract class Adversary implements Predicate<Steering> {
     @Override public boolean test(Steering running) {
         if (simulation == null) {
             simulation = running;
-            events = running.events();
+            events = LazyList.outline(running.events());
             disrupt = new Disruptions(running, draws, size);
             next = this::begin;
         }

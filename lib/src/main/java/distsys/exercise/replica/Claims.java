@@ -35,11 +35,14 @@ final class Claims {
     }
 
     /** Something that should have happened between {@code since} and now, and did not; {@code what} says so in a clause. */
-    static Violation missing(String headline, String detail, Play play, Duration since, String what) {
-        Seen run = play.seen();
-        long until = play.now().toNanos();
+    static Violation missing(String id, String headline, String detail, Play play, Duration since, String what) {
+        return missing(id, headline, detail, play.seen(), since, play.now().toNanos(), what);
+    }
+
+    /** The same up to this time, in nanoseconds. */
+    static Violation missing(String id, String headline, String detail, Seen run, Duration since, long until, String what) {
         Event last = run.last(e -> e.time() <= until);
-        Violation violation = broken(headline, detail + "\n" + Lines.of(run)).in(run.trace()).overdue(since.toNanos(), until, what);
+        Violation violation = broken(id, headline, detail + "\n" + Lines.of(run)).in(run.trace()).overdue(since.toNanos(), until, what);
         return Rulebook.explain(violation, run, last == null ? 0 : last.seq());
     }
 
@@ -99,7 +102,9 @@ final class Claims {
 
     /** Servers may commit commands of their own, too. */
     static boolean isNote(String command) {
-        return command.matches("[a-z]\\d*");
+        if (command.isEmpty() || command.charAt(0) < 'a' || command.charAt(0) > 'z') return false;
+        for (int i = 1; i < command.length(); i++) if (!Character.isDigit(command.charAt(i))) return false;
+        return true;
     }
 
     /** In this run each note was proposed once, so it has one index. */

@@ -23,8 +23,7 @@ final class Disruptions {
     private final List<Fault.Cut> cuts = new ArrayList<>();
     /** In nanoseconds, by server. */
     private final long[] downUntil;
-    /** By receiver, the first send of each distinct message: heartbeats would otherwise crowd out the rest. */
-    private final List<Map<String, Event>> sent = new ArrayList<>();
+    private final List<Event> sent = new ArrayList<>();
     /** By the number of the send. */
     private final Map<Long, Event> undelivered = new LinkedHashMap<>();
 
@@ -33,7 +32,6 @@ final class Disruptions {
         this.draws = draws;
         all = IntStream.range(0, size).boxed().toList();
         downUntil = new long[size];
-        for (int i = 0; i < size; i++) sent.add(new LinkedHashMap<>());
     }
 
     List<Integer> all() {
@@ -101,7 +99,7 @@ final class Disruptions {
 
     /** Notes a message between two servers for {@link #replay}. */
     void remember(Event send) {
-        sent.get(send.to().index()).putIfAbsent(send.from() + send.payload(), send);
+        sent.add(send);
         undelivered.put(send.seq(), send);
     }
 
@@ -120,7 +118,13 @@ final class Disruptions {
 
     /** Duplicates of up to {@code most} earlier messages of these senders reach this server, at random times {@code within} this long. */
     void replay(List<Integer> senders, int server, int most, Duration within) {
-        List<Event> earlier = draws.shuffled(sent.get(server).values().stream().filter(e -> senders.contains(e.from().index())).toList());
+        // The first send of each distinct message: heartbeats would otherwise crowd out the rest.
+        var distinct = new LinkedHashMap<String, Event>();
+        for (Event send : sent) {
+            if (send.to().index() != server || !senders.contains(send.from().index())) continue;
+            distinct.putIfAbsent(send.from() + simulation.events().get((int) send.seq()).payload(), send);
+        }
+        List<Event> earlier = draws.shuffled(List.copyOf(distinct.values()));
         for (Event send : earlier.subList(0, Math.min(most, earlier.size()))) {
             simulation.duplicate(send, draws.delay(Duration.ofNanos(1_000), within));
         }

@@ -7,6 +7,7 @@ import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Search;
 import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
@@ -117,6 +118,11 @@ public final class ElectionExercise implements LabPart {
 
     @Override public Shown picture(Trace failing, List<Description.Mark> marks) {
         return marks.isEmpty() || failing.changes().isEmpty() ? null : TermsPicture.of(failing, marks.getLast());
+    }
+
+    @Override public Search<?, ?> search() {
+        return Search.of(RaftSearch::elections).steps(50_000).checking("oneLeader", found -> Claims.oneLeader(found.run))
+                .checking("soon", RaftSearch::hasALeader);
     }
 
     @Order(1)

@@ -6,6 +6,7 @@ import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Search;
 import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
@@ -125,6 +126,11 @@ public final class LogExercise implements LabPart {
 
     @Override public Description view() {
         return RaftViews.LOG;
+    }
+
+    @Override public Search<?, ?> search() {
+        return Search.of(RaftSearch::notes).steps(200_000).checking("agree", found -> found.agrees(false))
+                .checking("inOrder", found -> Claims.inOrder(found.run)).checking("repair", RaftSearch::commitsAgain);
     }
 
     @Order(1)

@@ -9,12 +9,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -33,8 +33,13 @@ final class Majorities {
     static Seen check(Seen run, boolean onDisk) {
         Map<String, Committed> first = new LinkedHashMap<>();
         for (Committed commit : run.commits()) if (Claims.isNote(commit.command())) first.putIfAbsent(commit.command(), commit);
+        Map<String, Long> requests = new HashMap<>();
+        for (Event sent : run.requests()) {
+            String request = sent.payload();
+            requests.putIfAbsent(request.substring(request.indexOf('"') + 1, request.lastIndexOf('"')), sent.seq());
+        }
         for (Committed commit : first.values()) {
-            Violation early = violation(run, commit, onDisk);
+            Violation early = violation(run, requests.getOrDefault(commit.command(), 0L), commit, onDisk);
             if (early != null && wasSentPlainly(run, commit) && !hidesNotes(run)) throw early;
         }
         return run;
@@ -47,9 +52,9 @@ final class Majorities {
 
     /** An answer may encode some or all of its entries. Then a server commits a note that the trace does not show it receiving. */
     static boolean hidesNotes(Seen run) {
-        Map<NodeId, List<Event>> received = run.trace().ofKind(Kind.DELIVER).stream().collect(Collectors.groupingBy(Event::node));
         return run.commits().stream().filter(commit -> Claims.isNote(commit.command())).anyMatch(commit ->
-                !shows(received.getOrDefault(commit.who(), List.of()).stream().takeWhile(e -> e.seq() < commit.at().seq()), commit));
+                !shows(run.outline().stream().limit(commit.at().seq()).filter(e -> e.kind() == Kind.DELIVER && e.node().equals(commit.who()))
+                        .map(e -> run.trace().event(e.seq())), commit));
     }
 
     private static boolean shows(Stream<Event> messages, Committed commit) {
@@ -61,12 +66,16 @@ final class Majorities {
         return '"' + commit.command() + '"';
     }
 
-    /** Null if the trace shows a majority. */
-    private static Violation violation(Seen run, Committed commit, boolean onDisk) {
+    /** Null if the trace shows a majority. {@code asked} is the number of the event that sent the note's request. */
+    private static Violation violation(Seen run, long asked, Committed commit, boolean onDisk) {
         String quoted = quoted(commit);
         Set<NodeId> received = new TreeSet<>(), synced = new TreeSet<>();
-        for (Event e : past(run, commit.at())) {
-            if (e.kind() == Kind.DELIVER && !received.contains(e.node()) && e.payload().contains(quoted)) received.add(e.node());
+        for (Event e : past(run, asked, commit.at())) {
+            if ((onDisk ? synced : received).size() > run.size() / 2) return null;
+            if (e.kind() == Kind.DELIVER && e.cause() >= asked && !received.contains(e.node())
+                    && run.trace().events().get((int) e.seq()).payload().contains(quoted)) {
+                received.add(e.node());
+            }
             // A crash may keep an unsynced write, which the server then finds on its disk and need not sync.
             if (e.kind() != Kind.DELIVER && received.contains(e.node())) synced.add(e.node());
         }
@@ -85,13 +94,13 @@ final class Majorities {
         return null;
     }
 
-    /** The deliveries, syncs and restarts at servers that happened before this event, in order. Takes time linear in the run's length. */
-    private static List<Event> past(Seen run, Event last) {
+    /** The deliveries, syncs and restarts at servers that happened before {@code last}, in order, from event {@code first} on. */
+    private static List<Event> past(Seen run, long first, Event last) {
         var latest = new long[run.trace().nodes().size()];
         Arrays.fill(latest, Event.NONE);
         latest[last.node().index()] = last.seq();
         var past = new ArrayList<Event>();
-        for (Event e : run.trace().events().subList(0, run.trace().position(last.seq())).reversed()) {
+        for (Event e : run.outline().subList((int) Math.min(first, last.seq()), (int) last.seq()).reversed()) {
             if (!EVIDENCE.contains(e.kind()) || e.seq() > latest[e.node().index()]) continue;
             if (e.kind() == Kind.DELIVER) latest[e.from().index()] = Math.max(latest[e.from().index()], e.cause());
             if (e.node().index() < run.size()) past.add(e);

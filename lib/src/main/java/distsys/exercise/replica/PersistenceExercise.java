@@ -6,6 +6,7 @@ import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Search;
 import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
@@ -78,6 +79,12 @@ public final class PersistenceExercise implements LabPart {
 
     @Override public Description view() {
         return RaftViews.PERSISTENCE;
+    }
+
+    @Override public Search<?, ?> search() {
+        return Search.of(RaftSearch::restarts).steps(200_000).checking("oneLeader", found -> Claims.oneLeader(found.run))
+                .checking("agree", found -> found.agrees(true)).checking("inOrder", found -> Claims.inOrder(found.run))
+                .checking("back", RaftSearch::commitsAgain);
     }
 
     @Order(1)

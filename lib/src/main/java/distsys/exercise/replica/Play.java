@@ -208,8 +208,8 @@ final class Play {
     Event await(Predicate<Event> what) {
         for (Duration wait : LOOKS) {
             Seen run = seen(now.plus(wait));
-            for (Event e : run.trace().events()) {
-                if (e.time() <= now.toNanos() || !what.test(e)) continue;
+            Event e = firstAfterNow(run, what);
+            if (e != null) {
                 now = just(e);
                 return e;
             }
@@ -221,11 +221,22 @@ final class Play {
 
     /** Waits for such an event, but no longer than this. Returns whether there was one; then it is just over. */
     boolean within(int millis, Predicate<Event> what) {
-        Duration since = now, end = now.plusMillis(millis);
-        Optional<Event> found = seen(end).trace().events().stream()
-                .filter(e -> e.time() > since.toNanos() && e.time() <= end.toNanos() && what.test(e)).findFirst();
-        now = found.map(Play::just).orElse(end);
-        return found.isPresent();
+        Duration end = now.plusMillis(millis);
+        Event found = firstAfterNow(seen(end), what);
+        boolean isInTime = found != null && found.time() <= end.toNanos();
+        now = isInTime ? just(found) : end;
+        return isInTime;
+    }
+
+    /** Null if there is none. */
+    private Event firstAfterNow(Seen run, Predicate<Event> what) {
+        long since = now.toNanos();
+        for (Event outline : run.outline()) {
+            if (outline.time() <= since) continue;
+            Event e = run.trace().events().get((int) outline.seq());
+            if (what.test(e)) return e;
+        }
+        return null;
     }
 
     /** Goes back to the moment before the event that is just over. */
@@ -283,8 +294,8 @@ final class Play {
 
     /** Waits until this server says that this is committed, or goes on from a snapshot that holds it. */
     boolean isCommitted(int server, String text) {
-        String said = "committed \\d+: " + text + "|installed .*\"" + text + "\".*";
-        return await(e -> e.node() != null && e.node().index() == server && Seen.line(e).matches(said)) != null;
+        return await(e -> Seen.reachedIndex(e) > 0 && e.node().index() == server
+                && (Seen.committedIndex(e) > 0 ? Seen.committedCommand(e).equals(text) : Seen.line(e).contains('"' + text + '"'))) != null;
     }
 
     /** The servers but these, by index. */

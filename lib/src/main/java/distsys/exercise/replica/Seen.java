@@ -12,6 +12,7 @@ import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.LogLine;
 import distsys.trace.Trace;
+import distsys.trace.lazy.LazyList;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,8 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** What the servers said in a run: who leads, what is committed where, and what the client was told. */
 final class Seen {
@@ -40,9 +39,9 @@ final class Seen {
     /** A server went on from a snapshot. */
     record Installed(NodeId who, int life, int index, String snapshot, Event at) {}
 
-    private static final Pattern LEADS = Pattern.compile("leads term (\\d+)");
-    private static final Pattern COMMITTED = Pattern.compile("committed (\\d+): (.*)", Pattern.DOTALL);
-    private static final Pattern INSTALLED = Pattern.compile("installed (\\d+): (.*)", Pattern.DOTALL);
+    private static final String LEADS = "leads term ", COMMITTED = "committed ", INSTALLED = "installed ";
+    /** What comes before the line itself in the payload of a {@link LogLine}. */
+    private static final String TEXT = ", text=\"";
 
     private final Interview interview;
     private final int size;
@@ -62,20 +61,19 @@ final class Seen {
         this.size = size;
         this.faults = List.copyOf(faults);
         Map<NodeId, Integer> lives = new TreeMap<>();
-        for (Event e : interview.trace().events()) {
+        for (Event e : outline()) {
             if (e.kind() == Kind.RESTART) lives.merge(e.node(), 1, Integer::sum);
             if (e.kind() != Kind.LOG || e.node().index() >= size) continue;
-            String line = line(e);
-            int life = lives.getOrDefault(e.node(), 0);
+            int life = lives.getOrDefault(e.node(), 0), committed = number(COMMITTED, e, ": "), installed = number(INSTALLED, e, ": ");
             if (term(e) > 0) leaders.add(new Led(e.node(), term(e), e));
-            Matcher committed = COMMITTED.matcher(line), installed = INSTALLED.matcher(line);
-            if (committed.matches()) {
-                commits.add(new Committed(e.node(), life, Integer.parseInt(committed.group(1)), committed.group(2), e));
-            }
-            if (installed.matches()) {
-                installs.add(new Installed(e.node(), life, Integer.parseInt(installed.group(1)), installed.group(2), e));
-            }
+            if (committed >= 0) commits.add(new Committed(e.node(), life, committed, afterNumber(e), e));
+            if (installed >= 0) installs.add(new Installed(e.node(), life, installed, afterNumber(e), e));
         }
+    }
+
+    /** The events, of which only log lines and faults are sure to have their text. Reading them is much faster than reading the trace. */
+    List<Event> outline() {
+        return LazyList.outline(interview.trace().events());
     }
 
     /** Whether a {@link Director} has held timers back. */
@@ -85,17 +83,30 @@ final class Seen {
 
     /** What a node wrote into the trace; empty if this is something else. */
     static String line(Event e) {
-        return e.kind() == Kind.LOG ? LogLine.of(e).text() : "";
+        if (e.kind() != Kind.LOG) return "";
+        String payload = e.payload();
+        int start = payload.indexOf(TEXT) + TEXT.length();
+        return payload.indexOf('\\', start) < 0 ? payload.substring(start, payload.length() - 2) : LogLine.of(e).text();
     }
 
     /** The term that a server begins to lead; 0 if this is something else. */
     static int term(Event e) {
-        return number(LEADS, e);
+        return Math.max(0, number(LEADS, e, "\")"));
     }
 
     /** The index that a server commits; 0 if this is something else. */
     static int committedIndex(Event e) {
-        return number(COMMITTED, e);
+        return Math.max(0, number(COMMITTED, e, ": "));
+    }
+
+    /** The command that a server commits; empty if this is something else. */
+    static String committedCommand(Event e) {
+        return committedIndex(e) > 0 ? afterNumber(e) : "";
+    }
+
+    /** The index that a server commits, or up to which it installs a snapshot; 0 if this is something else. */
+    static int reachedIndex(Event e) {
+        return Math.max(committedIndex(e), number(INSTALLED, e, ": "));
     }
 
     /** How many characters are on a server's disk after it was told to forget; -1 if this is something else. */
@@ -103,10 +114,20 @@ final class Seen {
         return Replica.onDisk(line(e));
     }
 
-    private static int number(Pattern pattern, Event e) {
-        if (e.kind() != Kind.LOG) return 0;
-        Matcher line = pattern.matcher(line(e));
-        return line.matches() ? Integer.parseInt(line.group(1)) : 0;
+    /** The number between these two texts, with which a log line begins; else -1. It is asked of most events, too often for a pattern. */
+    private static int number(String before, Event e, String after) {
+        if (e.kind() != Kind.LOG) return -1;
+        String payload = e.payload();
+        int start = payload.indexOf(TEXT) + TEXT.length();
+        if (!payload.startsWith(before, start)) return -1;
+        int first = start + before.length(), end = first;
+        while (end < first + 9 && payload.charAt(end) >= '0' && payload.charAt(end) <= '9') end++;
+        return end > first && payload.startsWith(after, end) ? Integer.parseInt(payload, first, end, 10) : -1;
+    }
+
+    private static String afterNumber(Event e) {
+        String line = line(e);
+        return line.substring(line.indexOf(": ") + 2);
     }
 
     Trace trace() {
@@ -193,7 +214,7 @@ final class Seen {
 
     /** This server's syncs since then. */
     List<Event> syncs(int server, Duration since) {
-        return trace().ofKind(Kind.SYNC).stream().filter(e -> e.node().index() == server && e.time() >= since.toNanos()).toList();
+        return interview.select(e -> e.kind() == Kind.SYNC && e.node().index() == server && e.time() >= since.toNanos());
     }
 
     /** The first of them that follows a send in the same handler: that message may have promised what was not on disk yet. */
@@ -203,8 +224,8 @@ final class Seen {
 
     /** The sends and syncs of the same server at the same instant, before this one. */
     List<Event> effectsBefore(Event sync) {
-        return trace().events().stream().filter(e -> e.time() == sync.time() && e.seq() < sync.seq() && sync.node().equals(e.node()))
-                .filter(e -> e.kind() == Kind.SEND || e.kind() == Kind.SYNC).toList();
+        return interview.select(e -> e.time() == sync.time() && e.seq() < sync.seq() && sync.node().equals(e.node())
+                && (e.kind() == Kind.SEND || e.kind() == Kind.SYNC));
     }
 
     /** What the client was told, by index; the first time. */
@@ -212,6 +233,11 @@ final class Seen {
         Map<Integer, Answer> all = new TreeMap<>();
         for (Answer a : interview.answers()) if (a.said() instanceof Noted(int _, int index)) all.putIfAbsent(index, a);
         return all;
+    }
+
+    /** The client's requests, as they were sent. */
+    List<Event> requests() {
+        return interview.select(e -> e.kind() == Kind.SEND && e.node().index() == size);
     }
 
     /** Messages among the servers since then. */

@@ -6,6 +6,7 @@ import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Search;
 import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
@@ -79,6 +80,11 @@ public final class SnapshotsExercise implements LabPart {
 
     @Override public Description view() {
         return RaftViews.SNAPSHOTS;
+    }
+
+    @Override public Search<?, ?> search() {
+        return Search.of(RaftSearch::restarts).steps(200_000).checking("catchesUp", RaftSearch::commitsAgain)
+                .checking("inOrder", found -> Claims.snapshots(Claims.inOrder(found.agrees(true))));
     }
 
     @Order(1)

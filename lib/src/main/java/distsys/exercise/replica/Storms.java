@@ -86,9 +86,12 @@ enum Storms {
     /** The same, and no note is committed too early. A mild run first shows whether the answer's messages reveal that. */
     Consumer<Trial<Node<?>>> checkWithMajorities(Consumer<Seen> claim) {
         return trial -> {
-            boolean encodes = Majorities.hidesNotes(directed(trial, trial.draws(PROBE_STREAM), Plots::catchUp));
-            check(encodes ? claim : claim.andThen(run -> Majorities.check(run, restarts))).accept(trial);
+            check(hidesNotes(trial) ? claim : claim.andThen(run -> Majorities.check(run, restarts))).accept(trial);
         };
+    }
+
+    boolean hidesNotes(Trial<Node<?>> trial) {
+        return Majorities.hidesNotes(directed(trial, trial.draws(PROBE_STREAM), Plots::catchUp));
     }
 
     /** A run of 100 to 1,000 events. */

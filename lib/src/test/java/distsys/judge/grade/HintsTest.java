@@ -10,6 +10,8 @@ import distsys.model.NodeId;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,7 +36,8 @@ class HintsTest {
     }
 
     private static List<String> ofFirst(Finding... findings) {
-        return Hints.of(POLICY, List.of(findings), findings[0]);
+        // These findings' headlines serve as their ids, as an instructor's do.
+        return Hints.of(POLICY, List.of(findings), Stream.of(findings).collect(Collectors.toMap(Finding::key, Finding::headline)), findings[0]);
     }
 
     @Test @DisplayName("every property of ours has at least two")
@@ -74,7 +77,7 @@ class HintsTest {
     @Test @DisplayName("an unwritten method gets hints that name it, whichever check reached it")
     void unwrittenInAStage() {
         Finding finding = failed("announces", Finding.NO_ANSWER, "n2 at 217 ms, in adoptTerm(): this part is not written yet.", "", "");
-        List<String> hints = Hints.of(Exercises.named("46-raft-election"), List.of(finding), finding);
+        List<String> hints = Hints.of(Exercises.named("46-raft-election"), List.of(finding), Map.of(), finding);
         assertTrue(hints.getLast().contains("`adoptTerm`"), hints::toString);
     }
 
@@ -119,6 +122,6 @@ class HintsTest {
     @Test @DisplayName("an instructor's property without hints gets some from its sentence")
     void withoutHints() {
         Finding finding = failed("greets", "Not greeted.", "aBC");
-        assertTrue(Hints.of(new WithoutHints(), List.of(finding), finding).getLast().contains(finding.sentence()));
+        assertTrue(Hints.of(new WithoutHints(), List.of(finding), Map.of(), finding).getLast().contains(finding.sentence()));
     }
 }

@@ -92,7 +92,7 @@ class StageVerdictsTest {
         Answer answer = Answer.of(exercise, null, Progress.nowhere());
         Stage earlier = answer.stages.getFirst();
         var violated = new Judgement.Violated(Violation.broken("Wrong.", "It broke."));
-        Row row = new Row(new Judgement(Grader.method(exercise, earlier.checks()[0]), violated, null).finding(), exercise.visible(), "",
+        Row row = new Row(new Judgement(Grader.method(exercise, earlier.checks()[0]), violated, null).finding(), exercise.visible(),
                 List.of());
         for (int stage : List.of(0, answer.lastStage())) {
             String detail = new Attempt(answer, stage, stage, List.of(row), row, null, List.of(), "", false).detail();

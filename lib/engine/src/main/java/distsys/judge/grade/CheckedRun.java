@@ -326,8 +326,7 @@ final class CheckedRun implements Experiment {
         Method property = Grader.method(exercise, finding.key());
         var tap = new Tap(subject, place, changes);
         try (Prints prints = Prints.leftOut()) {
-            var trials = new Trials<>(property.getAnnotation(Property.class), subject, scope,
-                    exercise.steps(exercise.visible()), new HashMap<>(), prints, finding.told());
+            var trials = new Trials<>(exercise, property, subject, scope, new HashMap<>(), prints, finding.told());
             Judgement.call(exercise, property, trials.through(tap));
         } catch (Violation | LearnersFault ofAllRuns) {
             // A property may go on to judge its runs together, which means nothing for a single one.

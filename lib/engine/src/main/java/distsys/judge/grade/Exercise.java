@@ -60,6 +60,11 @@ public interface Exercise {
         return 30_000_000L + 50_000L * scope.runs();
     }
 
+    /** The fault search that properties must pass besides their own runs; null if there is none. */
+    default Search<?, ?> search() {
+        return null;
+    }
+
     /** What a learner runs in the cell: a handful of runs, at most two seconds. */
     default Scope visible() {
         Asks asks = getClass().getAnnotation(Asks.class);

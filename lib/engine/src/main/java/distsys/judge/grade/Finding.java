@@ -58,6 +58,11 @@ public record Finding(String key, String sentence, Property.Kind kind, int point
         return headline.equals(NO_ANSWER) ? "Your code is unfinished:" : headline;
     }
 
+    /** Whether no run put the property to the test. */
+    boolean isIdle() {
+        return verdict == Verdict.FAIL && detail.startsWith(IDLE);
+    }
+
     /** How much there is to read. */
     long weight() {
         return trace == null ? 0 : trace.total();

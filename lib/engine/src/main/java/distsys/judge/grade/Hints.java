@@ -2,6 +2,7 @@ package distsys.judge.grade;
 
 import distsys.judge.grade.Mistakes.Mistake;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,8 +18,8 @@ final class Hints {
             "The check could not run your class. The message at the top of the report says why.",
             "Keep the skeleton's class declaration and constructor, and run the cell until it compiles. Then check again.");
 
-    /** The headline for a run that used up its events. What the property is about never happened, so its hints would not fit. */
-    private static final String CUT_SHORT = "The run had too many events to finish.";
+    /** The id of the violation for a run that used up its events. What the property is about never happened, so its hints don't fit. */
+    private static final String CUT_SHORT = "too-many-events";
     private static final List<String> FLOOD = List.of(
             "Step through the run. Which message or timer keeps repeating, and which handler causes the next one?",
             "An exchange must end. If every message gets a reply, even an empty one, two nodes answer each other forever.",
@@ -31,20 +32,22 @@ final class Hints {
      * All hints for a failed finding, from a nudge to nearly the answer. Never empty.
      *
      * @param findings all findings of the same check
+     * @param ids      of their violations, by property
      */
-    static List<String> of(Exercise exercise, List<Finding> findings, Finding finding) {
+    static List<String> of(Exercise exercise, List<Finding> findings, Map<String, String> ids, Finding finding) {
+        String id = ids.getOrDefault(finding.key(), "");
         if (finding.headline().isEmpty()) return NOT_RUN;
         if (finding.headline().equals(Finding.CODE_FAILED)) return CodeHints.of(finding.detail());
-        if (finding.got().equals(Finding.BLOCKED)) return blocked(exercise, findings, finding);
-        if (finding.headline().equals(CUT_SHORT)) return FLOOD;
+        if (finding.got().equals(Finding.BLOCKED)) return blocked(exercise, findings, ids, id);
+        if (id.equals(CUT_SHORT)) return FLOOD;
         List<String> general = ofProperty(exercise, finding);
         if (finding.headline().equals(Finding.NO_ANSWER)) {
             general = aboutUnwritten(exercise, finding, general);
             // A property's first hint points into a run that violates it, and there is no such run yet.
-            return join(List.of(finding.detail().startsWith(Finding.IDLE) ? IDLE : NOT_WRITTEN),
+            return join(List.of(finding.isIdle() ? IDLE : NOT_WRITTEN),
                     general.subList(general.size() > 1 ? 1 : 0, general.size()));
         }
-        Mistake known = Mistakes.of(exercise).fitting(findings, finding);
+        Mistake known = Mistakes.of(exercise).fitting(findings, finding, id);
         // Different bugs can behave alike, so the last hint is always one that holds for any answer.
         return known == null ? general : join(known.hints(), List.of(general.getLast()));
     }
@@ -61,11 +64,11 @@ final class Hints {
     }
 
     /** The run on screen violates another property, so this property's hints would not fit it. */
-    private static List<String> blocked(Exercise exercise, List<Finding> findings, Finding finding) {
+    private static List<String> blocked(Exercise exercise, List<Finding> findings, Map<String, String> ids, String id) {
         String first = "Another mistake stopped this run before the property could be checked. ";
-        return findings.stream().filter(f -> f.headline().equals(finding.headline()) && !f.got().equals(Finding.BLOCKED)).findFirst()
+        return findings.stream().filter(f -> id.equals(ids.get(f.key())) && !f.got().equals(Finding.BLOCKED)).findFirst()
                 .map(cause -> join(List.of(first + "Fix “" + cause.sentence() + "” first; the next hints are for that."),
-                        of(exercise, findings, cause)))
+                        of(exercise, findings, ids, cause)))
                 .orElse(List.of(first + "Fix the other failed properties first, then check again."));
     }
 

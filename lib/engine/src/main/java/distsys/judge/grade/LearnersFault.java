@@ -151,6 +151,11 @@ public final class LearnersFault extends Error implements Spoken {
         return trace;
     }
 
+    /** Whether further runs would only take time. */
+    boolean isHopeless() {
+        return reason != Reason.THROWN;
+    }
+
     long weight() {
         return trace == null ? 0 : trace.total();
     }

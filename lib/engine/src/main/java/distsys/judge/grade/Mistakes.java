@@ -102,15 +102,17 @@ public record Mistakes(List<Told> runs, List<Mistake> known) {
     /**
      * The known mistake whose hints fit this failure, or null. It must be meant for this property, show this kind of violation, and behave
      * almost exactly like the answer, on this property and overall. A check with fewer runs, such as a stage's, is too little evidence.
+     *
+     * @param id of the failure's violation
      */
-    Mistake fitting(List<Finding> findings, Finding failure) {
+    Mistake fitting(List<Finding> findings, Finding failure, String id) {
         String key = failure.key();
         Map<String, String> answer = outcomes(findings);
         Mistake nearest = answer.containsKey(key) ? like(findings, key) : null;
         if (nearest == null) return null;
         return known.stream().filter(m -> m.hints().equals(nearest.hints()) && m.fails().equals(key)).filter(m -> {
             String recorded = m.outcomes().getOrDefault(key, "");
-            return Outcomes.shows(recorded, failure.headline()) && Outcomes.runs(failure.outcomes()) >= Outcomes.runs(recorded)
+            return Outcomes.shows(recorded, id) && Outcomes.runs(failure.outcomes()) >= Outcomes.runs(recorded)
                     && Outcomes.likeness(Map.of(key, failure.outcomes()), Map.of(key, recorded)) >= FITS
                     && Outcomes.likeness(answer, m.outcomes()) >= FITS;
         }).findFirst().orElse(null);

@@ -1,7 +1,12 @@
 package distsys.judge.grade;
 
+import distsys.model.Keyed;
+import distsys.trace.Event;
+import distsys.trace.Trace;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /**
  * What came of the runs of a property, in little room: a point for each run on which it held, and three letters for each on which it did
@@ -11,25 +16,51 @@ final class Outcomes {
 
     private static final String LETTERS = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz-_";
     private static final char HELD = '.';
+    private static final Pattern NUMBER = Pattern.compile("-?\\d+");
     /** What two violations of a kind count that differ in their details; equal ones count 1, and two of different kinds {@link #OTHER}. */
     private static final double KIND = 0.7, OTHER = 0.2;
 
     private Outcomes() {}
 
-    /** Of one run; {@code broken} is null if the property held. */
-    static String of(Error broken) {
+    /**
+     * Of one run. Nothing in it depends on the wording.
+     *
+     * @param broken null if the property held
+     * @param calls  how often the run has called the answer
+     */
+    static String of(Error broken, long calls) {
         if (broken == null) return String.valueOf(HELD);
-        String kind = broken instanceof Violation v ? v.headline() : ((LearnersFault) broken).reason().name();
-        String details = broken instanceof Violation v ? v.detail() + '|' + v.expected() + '|' + v.got() : broken.getMessage();
-        int hash = details.hashCode();
-        hash ^= hash >>> 12;
-        return "" + letter(kind.hashCode()) + letter(hash) + letter(hash >>> 6);
+        long details = broken instanceof Violation v ? place(v.trace(), v.marked(), calls) + numbersIn(v.got())
+                : place(((LearnersFault) broken).trace(), List.of(), calls);
+        int hash = (int) Keyed.mix(details);
+        return "" + letter(idOf(broken).hashCode()) + letter(hash) + letter(hash >>> 6);
     }
 
-    /** Whether one of these runs has a violation with this headline, as far as one letter can tell. */
-    static boolean shows(String runs, String headline) {
+    /** When and where it broke. Two answers with the same mistake agree on that, even if their runs have different events. */
+    private static long place(Trace trace, List<Long> marked, long calls) {
+        if (trace == null) return calls;
+        long place = marked.isEmpty() ? trace.end() : 0;
+        for (long seq : marked) {
+            if (!trace.has(seq)) continue;
+            Event e = trace.event(seq);
+            place = Keyed.mix(place + e.time()) + (e.node() == null ? 0 : e.node().index());
+        }
+        return place;
+    }
+
+    /** In whatever order. */
+    private static long numbersIn(String text) {
+        return NUMBER.matcher(text).results().mapToLong(number -> Keyed.mix(number.group().hashCode())).sum();
+    }
+
+    static String idOf(Error broken) {
+        return broken instanceof Violation v ? v.id() : ((LearnersFault) broken).reason().name();
+    }
+
+    /** Whether one of these runs has a violation with this id, as far as one letter can tell. */
+    static boolean shows(String runs, String id) {
         for (int i = 0; i < runs.length(); i += width(runs, i)) {
-            if (runs.charAt(i) == letter(headline.hashCode())) return true;
+            if (runs.charAt(i) == letter(id.hashCode())) return true;
         }
         return false;
     }

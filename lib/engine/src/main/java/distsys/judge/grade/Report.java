@@ -57,7 +57,7 @@ public record Report(String exercise, String title, Scope scope, List<Finding> f
         boolean isUnsafe = findings.stream()
                 .anyMatch(f -> f.verdict() != Verdict.PASS && f.kind() == Property.Kind.SAFETY && f.trace() != null);
         List<Finding> failures = findings.stream().filter(f -> f.verdict() != Verdict.PASS)
-                .filter(f -> !isUnsafe || f.trace() != null || !f.detail().startsWith(Finding.IDLE)).toList();
+                .filter(f -> !isUnsafe || f.trace() != null || !f.isIdle()).toList();
         return failures.stream().filter(f -> f.weight() <= READABLE).findFirst()
                 .orElseGet(() -> failures.stream().min(Comparator.comparingLong(Finding::weight)).orElse(null));
     }

@@ -31,10 +31,10 @@ final class ReportText {
         boolean isUnrepeatable = attempt != null && attempt.isUnrepeatable();
         for (Row row : attempt == null || isUnrepeatable ? Row.of(report) : attempt.reportRows()) {
             Finding f = row.finding();
-            boolean isTested = row.untested().isEmpty();
+            boolean isTested = !f.isIdle();
             out.append(isTested ? mark(f.verdict()) : "○      ").append("  ").append(f.earned()).append('/').append(f.points()).append("  ")
                     .append(f.sentence()).append("  (").append(f.kind().word()).append(", ").append(runs(f)).append(")\n");
-            for (String remark : List.of(isTested ? report.remark(f) : row.headline() + " " + row.detail(), row.expectation())) {
+            for (String remark : List.of(isTested ? report.remark(f) : "Not tested yet, so no points: " + row.detail(), row.expectation())) {
                 if (!remark.isEmpty() && !isUnrepeatable) out.append("             ").append(remark).append('\n');
             }
         }
@@ -49,7 +49,7 @@ final class ReportText {
 
     private String verdict() {
         if (attempt != null && attempt.isPassed()) return attempt.label() + ". " + attempt.headline();
-        Row row = attempt == null ? new Row(report.failure(), report.scope(), "", List.of()) : attempt.shown();
+        Row row = attempt == null ? new Row(report.failure(), report.scope(), List.of()) : attempt.shown();
         String sentence = row.headline() + " " + row.detail();
         if (!row.scope().isOfStage()) return sentence + shortest(row.finding());
         return attempt.label() + ". " + sentence + (row.expectation().isEmpty() ? "" : " (" + row.expectation() + ")");

@@ -2,19 +2,19 @@ package distsys.judge.grade;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 
 /**
  * One property's result as it is displayed.
  *
- * @param untested why it held without being put to the test; usually empty
- * @param hints    all of them, from a nudge to nearly the answer
+ * @param hints all of them, from a nudge to nearly the answer
  */
-record Row(Finding finding, Scope scope, String untested, List<String> hints, Clues clues) {
+record Row(Finding finding, Scope scope, List<String> hints, Clues clues) {
 
-    Row(Finding finding, Scope scope, String untested, List<String> hints) {
-        this(finding, scope, untested, hints, Clues.NONE);
+    Row(Finding finding, Scope scope, List<String> hints) {
+        this(finding, scope, hints, Clues.NONE);
     }
 
     /** From the most urgent to the least. */
@@ -36,21 +36,21 @@ record Row(Finding finding, Scope scope, String untested, List<String> hints, Cl
 
     /** @param judgements one for each finding, or none if the class was refused */
     static List<Row> of(Exercise exercise, Scope scope, List<Finding> findings, List<Judgement> judgements) {
-        // Full points are never called into question.
-        boolean isSolved = !scope.isOfStage() && findings.stream().allMatch(f -> f.verdict() == Verdict.PASS);
+        var ids = new HashMap<String, String>();
+        for (Judgement one : judgements) {
+            if (one.result() instanceof Judgement.Violated(Violation v)) ids.put(one.property().getName(), v.id());
+        }
         var rows = new ArrayList<Row>();
         for (Finding f : findings) {
-            String untested = f.verdict() == Verdict.PASS && !isSolved ? judgements.get(rows.size()).trials().untested() : "";
-            List<String> hints = f.verdict() == Verdict.FAIL ? Hints.of(exercise, findings, f) : List.of();
-            if (!untested.isEmpty()) hints = List.of("This cannot be tested yet, because " + untested + ". Get that working first.");
-            rows.add(new Row(f, scope, untested, hints, judgements.isEmpty() ? Clues.NONE : judgements.get(rows.size()).clues()));
+            List<String> hints = f.verdict() == Verdict.FAIL ? Hints.of(exercise, findings, ids, f) : List.of();
+            rows.add(new Row(f, scope, hints, judgements.isEmpty() ? Clues.NONE : judgements.get(rows.size()).clues()));
         }
         return rows;
     }
 
     /** Rows without help, for a report that no learner has asked for. */
     static List<Row> of(Report report) {
-        return report.findings().stream().map(f -> new Row(f, report.scope(), "", List.of())).toList();
+        return report.findings().stream().map(f -> new Row(f, report.scope(), List.of())).toList();
     }
 
     /** The first that failed, or else the first that is untested, or else the first. */
@@ -64,18 +64,17 @@ record Row(Finding finding, Scope scope, String untested, List<String> hints, Cl
     }
 
     State state() {
-        if (finding.verdict() == Verdict.PASS) return untested.isEmpty() ? State.PASSED : State.UNTESTED;
-        boolean isUnjudged = finding.headline().isEmpty() || finding.got().equals(Finding.BLOCKED)
-                || finding.detail().startsWith(Finding.IDLE);
+        if (finding.verdict() == Verdict.PASS) return State.PASSED;
+        boolean isUnjudged = finding.headline().isEmpty() || finding.got().equals(Finding.BLOCKED) || finding.isIdle();
         return isUnjudged ? State.UNTESTED : State.FAILED;
     }
 
     String headline() {
-        return untested.isEmpty() ? finding.shownHeadline() : "Not tested yet:";
+        return finding.isIdle() ? "Not tested yet:" : finding.shownHeadline();
     }
 
     String detail() {
-        return untested.isEmpty() ? finding.detail() : untested + ".";
+        return finding.isIdle() ? finding.detail().substring(Finding.IDLE.length() + 1) : finding.detail();
     }
 
     /** Empty if the check does not say what it expected. */
@@ -87,6 +86,7 @@ record Row(Finding finding, Scope scope, String untested, List<String> hints, Cl
     String runs() {
         if (state() == State.FAILED && finding.headline().equals(Finding.NO_ANSWER)) return "not written yet";
         if (finding.headline().equals(Finding.CODE_FAILED)) return "your code failed first";
+        if (finding.isIdle() && !scope.isOfStage()) return "not tested yet, so no points";
         return switch (state()) {
             case UNTESTED -> "not tested yet";
             case PASSED -> finding.runs() == 1 ? "1 run" : "all " + finding.runs() + " runs";

@@ -96,8 +96,7 @@ final class Sitting {
     }
 
     private Judgement judge(Method property, PropertyTurns turns) {
-        long steps = exercise.steps(scope.isOfStage() ? exercise.visible() : scope);
-        var trials = new Trials<>(property.getAnnotation(Property.class), subject, scope, steps, shared, prints, only).taking(turns);
+        var trials = new Trials<>(exercise, property, subject, scope, shared, prints, only).taking(turns);
         return new Judgement(property, resultOf(property, trials), trials);
     }
 

@@ -1,6 +1,7 @@
 package distsys.judge.grade;
 
 import distsys.model.Node;
+import distsys.run.world.MessageTypes;
 import distsys.trace.Trace;
 
 /**
@@ -52,6 +53,11 @@ public interface Subject<T> {
 
     /** Whether this node runs the learner's code. */
     boolean isLearners(Node<?> node);
+
+    /** The type of a message of the current run, which is the same wherever the learner's code runs. */
+    default String typeOf(Object message) {
+        return MessageTypes.of(message);
+    }
 
     /** The same trace with the learner's messages as the learner would read them. */
     default Trace readable(Trace trace) {

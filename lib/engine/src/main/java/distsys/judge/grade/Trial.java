@@ -5,8 +5,12 @@ import distsys.judge.grade.Adversary.Simulated;
 import distsys.model.Keyed;
 import distsys.model.Node;
 import distsys.model.NodeId;
+import distsys.run.Fault;
+import distsys.run.FaultModel;
 import distsys.run.Outcome;
 import distsys.run.Settings;
+import distsys.run.search.FaultSource;
+import distsys.run.sim.Controls;
 import distsys.run.sim.Simulation;
 import distsys.run.sim.Steering;
 import distsys.see.Shown;
@@ -14,6 +18,7 @@ import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Times;
 import distsys.trace.Trace;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,6 +57,9 @@ public final class Trial<T> {
     private final List<Simulated> simulations = new ArrayList<>();
     /** The faults to add to each simulation, in the same order. */
     private List<Plan> plans = List.of();
+    /** Null unless this is one run of a {@link Search}. */
+    private SearchedRun searched;
+    private boolean failsInSearch;
 
     /** What {@link #once} has made, or the error that it threw, and what was simulated for it. */
     private record Made(Object value, List<Simulated> simulations) {}
@@ -80,6 +88,28 @@ public final class Trial<T> {
         var again = new Trial<>(subject, new HashMap<>(), new HashMap<>(), seed, size, length, shown).through(tap);
         again.plans = harder;
         return again;
+    }
+
+    /** A trial for one run of a search, which is not shown. */
+    Trial<T> within(FaultSource faults) {
+        return within(faults, false);
+    }
+
+    /** The same for the run that takes this trial's place in a report. */
+    Trial<T> shownWithin(FaultSource faults) {
+        return within(faults, true).through(tap);
+    }
+
+    private Trial<T> within(FaultSource faults, boolean isShown) {
+        var one = new Trial<>(subject, new HashMap<>(), new HashMap<>(), faults.seed(), size, length, isShown);
+        one.searched = new SearchedRun(faults);
+        return one;
+    }
+
+    /** The runs of that trial count as this one's. */
+    void count(Trial<T> part) {
+        digest = Keyed.mix(digest + part.digest);
+        events += part.events;
     }
 
     /** The violation, with a sentence about the hardships in its run, if that had any. */
@@ -162,6 +192,46 @@ public final class Trial<T> {
         return Settings.DEFAULT.withSeed(seed).withEvents(EVENTS).withKeep(Settings.KEEP, shown).withStrict(true);
     }
 
+    /**
+     * In the scenario of a {@link Search}: the next run gets faults from this model, besides those of its settings. It goes on until they
+     * have ended and the model's time for recovery is up, whatever its settings say.
+     *
+     * @throws IllegalStateException anywhere else
+     */
+    public Trial<T> underFaults(FaultModel model) {
+        searched().model = model;
+        return this;
+    }
+
+    /**
+     * That run ends early, which leaves more steps for other runs, if its faults have ended and {@code hasRecovered} was true of the latest
+     * event of this kind. It sees each of them once, in order, from the start of the run.
+     */
+    public Trial<T> endingWhen(Kind kind, Predicate<Event> hasRecovered) {
+        searched().watched = kind;
+        searched().hasRecovered = hasRecovered;
+        return this;
+    }
+
+    /** After that run: when its last fault had ended. */
+    public Duration healed() {
+        return Duration.ofNanos(searched().source.script().healed());
+    }
+
+    /** After that run: the faults that the search added to it. */
+    public List<Fault> faults() {
+        return searched().source.script().faults();
+    }
+
+    private SearchedRun searched() {
+        if (searched == null) throw new IllegalStateException("only the scenario of Exercise.search() gets faults from the search");
+        return searched;
+    }
+
+    boolean hasSearched() {
+        return searched.isMade();
+    }
+
     /** Runs {@link #size()} nodes. A failure of the learner's code ends it as the learner's, with the trace; any other as ours. */
     public <N extends Node<?>> Outcome<N> run(Settings settings, Supplier<? extends N> factory) {
         return run(settings, java.util.Collections.nCopies(size, factory));
@@ -190,9 +260,14 @@ public final class Trial<T> {
             ids.add(i < members ? NodeId.of(i) : new NodeId(i, alone ? "client" : "c" + (i - members)));
         }
         Plan plan = simulations.size() < plans.size() ? plans.get(simulations.size()) : Plan.NONE;
-        Settings planned = plan.applyTo(settings), changed = tap == null ? planned : tap.before(planned);
+        boolean isSearched = searched != null && searched.isNext();
+        Settings planned = isSearched ? searched.applyTo(settings) : plan.applyTo(settings);
+        Settings changed = tap == null ? planned : tap.before(planned);
         Simulation<N> simulation = nemesis == null ? Simulation.among(members, ids.size(), changed, ids, factories, () -> false)
                 : Steering.simulation(members, changed, ids, factories, nemesis);
+        var controls = new Controls(simulation);
+        controls.findTypesBy(subject::typeOf);
+        if (isSearched) searched.attach(controls); else controls.deferText();
         if (tap != null) tap.during(simulation);
         Outcome<N> outcome = simulation.run();
         Trace readable = subject.readable(outcome.trace());
@@ -296,6 +371,19 @@ public final class Trial<T> {
     /** Identifies the latest call to the answer, for {@link Violation#becauseOfCall}. */
     public long lastCall() {
         return tap == null ? 0 : tap.subject.calls();
+    }
+
+    boolean isShown() {
+        return shown;
+    }
+
+    /** The failure that this trial is about to throw comes from the search. */
+    void failsInSearch() {
+        failsInSearch = true;
+    }
+
+    boolean hasFailedInSearch() {
+        return failsInSearch;
     }
 
     boolean wasTested() {

@@ -5,6 +5,7 @@ import distsys.model.Steps;
 import distsys.run.Prints;
 import distsys.run.Thrown;
 import distsys.trace.Plural;
+import java.lang.reflect.Method;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Map;
@@ -41,10 +42,15 @@ public final class Trials<T> {
     private final StringBuilder outcomes = new StringBuilder();
     private int runs, failed;
     private long digest, events;
+    /** How often the latest attempt has called the answer. */
+    private long calls;
     private Error worst;
     private Told told;
     private Consumer<Trial<T>> once;
     private Consumer<Trial<T>> search;
+    /** Null if the exercise's fault search has no claim for this property. */
+    private final SearchCheck<T, ?> faultSearch;
+    private boolean failedInFaultSearch;
     private String idle = "";
     private String note = "";
     private String untested = "";
@@ -61,16 +67,18 @@ public final class Trials<T> {
     private Throwable aborted;
 
     /**
-     * @param steps  that the learner's code may take in all
      * @param shared what runs of one answer have made once for all properties
      * @param prints where the learner's code prints
      * @param only   the run to make, and no other; null for all of the scope
      */
-    Trials(Property property, Subject<T> subject, Scope scope, long steps, Map<Object, Object> shared, Prints prints, Told only) {
-        if (!scope.isOfStage()) Collections.addAll(despite, property.despite());
+    Trials(Exercise exercise, Method property, Subject<T> subject, Scope scope, Map<Object, Object> shared, Prints prints, Told only) {
+        if (!scope.isOfStage()) Collections.addAll(despite, property.getAnnotation(Property.class).despite());
         this.only = only;
         this.prints = prints;
-        this.steps = despite.isEmpty() ? steps : steps * (1 + ROUNDS);
+        // A stage or a single run has as many steps as the whole visible check.
+        long allowed = exercise.steps(scope.isOfStage() || only != null ? exercise.visible() : scope);
+        steps = despite.isEmpty() ? allowed : allowed * (1 + ROUNDS);
+        faultSearch = SearchCheck.of(exercise, property.getName(), scope);
         this.subject = subject;
         this.shared = shared;
         this.scope = scope;
@@ -116,19 +124,13 @@ public final class Trials<T> {
     }
 
     /**
-     * Shows the property as "not tested yet" if it holds but no run has {@linkplain Trial#tested() tested} it. It keeps its points, but
-     * does not pass a {@link Stage}.
+     * The same as {@link #ifNever}, if no run has {@linkplain Trial#tested() tested} the property. A property may have both.
      *
      * @param reason such as {@code no node became leader}
      */
     public Trials<T> untestedIf(String reason) {
         untested = reason;
         return this;
-    }
-
-    /** Why no run tested the property; empty if one did. */
-    String untested() {
-        return tested ? "" : untested;
     }
 
     /** Sets a sentence that the report shows if the property passes, such as a measurement or advice. It costs no points. */
@@ -149,6 +151,7 @@ public final class Trials<T> {
     public void each(Consumer<Trial<T>> property) {
         if (scripted != null) throw new IllegalStateException("a property calls each(…) once");
         scripted = property;
+        if (faultSearch != null) search = search == null ? faultSearch : search.andThen(faultSearch);
         stepsLeft = budget();
         turns.join(this);
         if (aborted != null) throw Thrown.again(aborted);
@@ -160,7 +163,7 @@ public final class Trials<T> {
     }
 
     private long budget() {
-        return searches() ? 2 * steps : steps;
+        return (searches() ? 2 * steps : steps) + (faultSearch == null ? 0 : faultSearch.budget(scope.runs()));
     }
 
     /** Makes the next seed's runs, with the steps that the earlier turns have left. Only the stop button's exception gets out. */
@@ -194,7 +197,7 @@ public final class Trials<T> {
         boolean isOnce = only.seed() == 0 && once != null;
         Consumer<Trial<T>> whole = searches() ? scripted.andThen(search) : scripted;
         Error found = attempt(isOnce ? once : whole, coverage, isOnce && tap != null ? runOfOnce() : only, tap != null);
-        outcomes.append(Outcomes.of(found));
+        outcomes.append(Outcomes.of(found, calls));
         if (tap != null) tap.judged(found);
     }
 
@@ -204,7 +207,9 @@ public final class Trials<T> {
         if (worst != null) {
             if (!scope.brief()) tell(scripted);
         } else if (!idle.isEmpty() && !acted) {
-            failIdle();
+            failIdle("on none of " + Plural.of(runs, "run") + " " + idle);
+        } else if (!untested.isEmpty() && !tested) {
+            failIdle(untested);
         } else if (once != null && !scope.isOfStage()) {
             tryOnce();
         }
@@ -218,11 +223,10 @@ public final class Trials<T> {
     }
 
     /** No run is told for it: on each of them there is nothing to see. */
-    private void failIdle() {
+    private void failIdle(String reason) {
         failed = runs;
         outcomes.setLength(0);
-        worst = LearnersFault.told(LearnersFault.Reason.THROWN, Finding.IDLE + " on none of "
-                + Plural.of(runs, "run") + " " + idle + ".");
+        worst = LearnersFault.told(LearnersFault.Reason.THROWN, Finding.IDLE + " " + reason + ".");
     }
 
     private Told runOfOnce() {
@@ -233,7 +237,7 @@ public final class Trials<T> {
     private void tryOnce() {
         worst = attempt(once, coverage, runOfOnce(), true);
         if (worst == null) return;
-        outcomes.append(Outcomes.of(worst));
+        outcomes.append(Outcomes.of(worst, calls));
         failed++;
         told = new Told(0, scope.smallest(), scope.length(0));
     }
@@ -263,7 +267,7 @@ public final class Trials<T> {
     /** Makes one run; true if the property does not hold on it. */
     private boolean one(Consumer<Trial<T>> property, Map<String, Integer> coverage, Told run, StringBuilder outcomes) {
         Error error = attempt(property, coverage, run, false);
-        outcomes.append(Outcomes.of(error));
+        outcomes.append(Outcomes.of(error, calls));
         if (error == null) return false;
         if (worst == null || isHopeless(error) || !isHopeless(worst) && weight(error) < weight(worst)) {
             worst = error;
@@ -278,12 +282,14 @@ public final class Trials<T> {
         Error again = attempt(property, new TreeMap<>(), told, true);
         printed = prints.kept();
         // A learner's field may be of a kind that cannot be shown. Then the run is told without any.
-        if (again != null && again.getMessage().equals(worst.getMessage())) worst = again;
+        // The fault search shrinks the run that it shows, so that has other details.
+        if (again != null && (failedInFaultSearch || again.getMessage().equals(worst.getMessage()))) worst = again;
     }
 
     private Error attempt(Consumer<Trial<T>> property, Map<String, Integer> coverage, Told run, boolean shown) {
         var trial = new Trial<>(subject, shared, coverage, run.seed(), run.size(), run.length(), shown).through(tap);
         Error error = attempt(property, trial);
+        failedInFaultSearch = trial.hasFailedInSearch();
         int rounds = despite.isEmpty() || property == once ? 0 : Math.floorMod(Keyed.mix(run.seed()), ROUNDS + 1);
         for (int round = 0; round < rounds && error == null; round++) {
             trial = trial.harder(despite, round);
@@ -295,6 +301,7 @@ public final class Trials<T> {
 
     private Error attempt(Consumer<Trial<T>> property, Trial<T> trial) {
         Steps.poll();
+        long callsBefore = calls();
         try {
             property.accept(trial);
             return subject.isNode() ? shared(null) : null;
@@ -303,11 +310,17 @@ public final class Trials<T> {
         } catch (LearnersFault fault) {
             return isHopeless(fault) ? fault : shared(fault);
         } finally {
+            calls = calls() - callsBefore;
             acted |= trial.hasActed();
             tested |= trial.wasTested();
             digest = Keyed.mix(digest + trial.digest());
             events += trial.events();
         }
+    }
+
+    /** Hints are chosen only for an answer in this process. */
+    private long calls() {
+        return subject instanceof LocalSubject<T> local ? local.calls() : 0;
     }
 
     /** What several nodes or runs share explains whatever else is wrong; a node may share nothing, even if nothing comes of it. */
@@ -326,7 +339,7 @@ public final class Trials<T> {
 
     /** After these the other runs would only take time. */
     private static boolean isHopeless(Error error) {
-        return error instanceof LearnersFault f && f.reason() != LearnersFault.Reason.THROWN;
+        return error instanceof LearnersFault f && f.isHopeless();
     }
 
     private static long weight(Error error) {

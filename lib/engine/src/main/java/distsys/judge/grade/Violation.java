@@ -13,15 +13,16 @@ import java.util.stream.Stream;
 public final class Violation extends Error {
     private static final long serialVersionUID = 1;
 
-    private final String headline, detail, expected, got;
+    private final String id, headline, detail, expected, got;
     private final transient Trace trace;
     private final transient List<Long> marked;
     private final transient List<String> properties;
     private final transient Clues clues;
 
-    private Violation(String headline, String detail, String expected, String got, Trace trace, List<Long> marked,
+    private Violation(String id, String headline, String detail, String expected, String got, Trace trace, List<Long> marked,
                       List<String> properties, Clues clues) {
         super(headline + " " + detail, null, false, false);         // no stack trace: it would name our code, not theirs
+        this.id = id;
         this.headline = headline;
         this.detail = detail;
         this.expected = expected;
@@ -32,14 +33,23 @@ public final class Violation extends Error {
         this.clues = clues;
     }
 
-    /** {@code broken("Mutual exclusion broke.", "n2 entered at 14 ms while n0 was inside since 11 ms.")}. */
+    /**
+     * {@code broken("two-inside", "Mutual exclusion broke.", "n2 entered at 14 ms while n0 was inside since 11 ms.")}.
+     *
+     * @param id names this kind of violation. Known mistakes and their hints are matched by it, so the sentences can be reworded freely
+     */
+    public static Violation broken(String id, String headline, String detail) {
+        return new Violation(id, headline, detail, "", "", null, List.of(), List.of(), Clues.NONE);
+    }
+
+    /** The same with the headline as its id, for a check that has no recorded mistakes. */
     public static Violation broken(String headline, String detail) {
-        return new Violation(headline, detail, "", "", null, List.of(), List.of(), Clues.NONE);
+        return broken(headline, headline, detail);
     }
 
     /** What the property asks for, and what came instead. */
     public Violation expected(Object expected, Object got) {
-        return new Violation(headline, detail, String.valueOf(expected), String.valueOf(got), trace, marked, properties, clues);
+        return new Violation(id, headline, detail, String.valueOf(expected), String.valueOf(got), trace, marked, properties, clues);
     }
 
     /**
@@ -47,7 +57,7 @@ public final class Violation extends Error {
      * their points, but if a named one fails too, the report says that they could not be judged.
      */
     public Violation against(String... properties) {
-        return new Violation(headline, detail, expected, got, trace, marked, List.of(properties), clues);
+        return new Violation(id, headline, detail, expected, got, trace, marked, List.of(properties), clues);
     }
 
     /** Whether it breaks no rule of {@code property}, but one of another that has failed. */
@@ -57,12 +67,13 @@ public final class Violation extends Error {
 
     /** The same, with one more sentence. */
     Violation adding(String sentence) {
-        return new Violation(headline, detail + " " + sentence, expected, got, trace, marked, properties, clues);
+        String longer = detail + (detail.contains("\n") ? "\n" : " ") + sentence;
+        return new Violation(id, headline, longer, expected, got, trace, marked, properties, clues);
     }
 
     /** The run, and the events the sentence speaks of. */
     public Violation in(Trace trace, Event... marked) {
-        return new Violation(headline, detail, expected, got, trace, Stream.of(marked).map(Event::seq).toList(), properties,
+        return new Violation(id, headline, detail, expected, got, trace, Stream.of(marked).map(Event::seq).toList(), properties,
                 clues.withRest(List.of()));
     }
 
@@ -108,11 +119,16 @@ public final class Violation extends Error {
     }
 
     private Violation with(Clues more) {
-        return new Violation(headline, detail, expected, got, trace, marked, properties, more);
+        return new Violation(id, headline, detail, expected, got, trace, marked, properties, more);
     }
 
     Clues clues() {
         return clues;
+    }
+
+    /** Its kind, whatever its wording. */
+    public String id() {
+        return id;
     }
 
     /** The name of the breach, a short sentence. */

@@ -8,6 +8,7 @@ import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.sim.Foreseeable;
 import distsys.run.world.CrashedInside;
+import distsys.run.world.MessageTypes;
 import distsys.run.world.NodeDisk;
 import distsys.trace.Canon;
 import distsys.trace.Event;
@@ -437,6 +438,11 @@ final class RemoteSubject<T> implements Subject<T> {
     private String foreignText(String payload) {
         if (!payload.startsWith(FOREIGN_START)) return null;
         return wire.text(Integer.parseInt(payload, FOREIGN_START.length(), payload.length() - 1, 10));
+    }
+
+    @Override public String typeOf(Object message) {
+        if (!(message instanceof Wire.Foreign(int number))) return MessageTypes.of(message);
+        return MessageTypes.ofText(Objects.requireNonNullElse(wire.text(number), ""));
     }
 
     @Override public Trace readable(Trace trace) {

@@ -493,7 +493,8 @@ public final class Explorer<N extends Node<?>> {
                 if (where != null) yield fails(c, new Paths(model, search).to(where, depth));
                 if (halfway(BROKEN + c.name()) < Integer.MAX_VALUE) yield fails(c, halfway.path(BROKEN + c.name(), model, search, s -> !c.holds().test(s)));
                 if (!levels) yield open(c, "it holds in every state that was looked at");
-                yield new Finding(c.name(), c.kind(), Verdict.HOLDS, outside.isEmpty() ? "it holds in every state" : "it holds in every state inside within(…), and one step outside", null, -1, -1);
+                yield new Finding(c.name(), c.kind(), Verdict.HOLDS, "it holds in every state"
+                        + (outside.isEmpty() ? "" : " inside within(…), and one step outside") + Bystanders.caveat(model), null, -1, -1);
             }
             case SOMETIMES -> {
                 BitSet where = met.get(c.name());

@@ -23,10 +23,12 @@ import distsys.run.world.Blame;
 import distsys.run.world.Blocking;
 import distsys.run.world.CaughtErrors;
 import distsys.run.world.CrashedInside;
+import distsys.run.world.EventLog;
 import distsys.run.world.HiddenContents;
 import distsys.run.world.Injector;
 import distsys.run.world.Liar;
 import distsys.run.world.Links;
+import distsys.run.world.MessageTypes;
 import distsys.run.world.Outside;
 import distsys.run.world.Purpose;
 import distsys.run.world.Recorder;
@@ -52,6 +54,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
@@ -152,6 +155,13 @@ public final class Simulation<N extends Node<?>> {
     private final Choices choices;
     /** Null unless some fault picks out a single message. */
     private final Picks picks;
+    /** Null until a fault needs it. */
+    private Interceptor interceptor;
+    Function<Object, String> typeOf = MessageTypes::of;
+    /** See {@link Controls#timeScales}. Kept only while text is deferred. */
+    long timeScales;
+    /** How many beginnings and ends the settings' faults have. */
+    private final long plannedAtStart;
     private int crashes;
     private Failure failure;
     private long planned;
@@ -241,6 +251,7 @@ public final class Simulation<N extends Node<?>> {
         if (queue instanceof Schedule schedule) schedule.attach(this);
         injector = new Injector<>(stage, nodes, links);
         settings.faults().forEach(injector::plan);
+        plannedAtStart = planned;
         for (int i = 0; i < wanted.aimed().size(); i++) {
             Supervision.Aimed<N> aimed = wanted.aimed().get(i);
             queue.add(Item.action(aimed.at().toNanos(), Purpose.FAULT.root(settings.seed(), -1L - i), () -> strike(aimed)));
@@ -375,7 +386,7 @@ public final class Simulation<N extends Node<?>> {
     }
 
     private void happen(Item item) {
-        if (item.cancelled) return;
+        if (item.cancelled || interceptor != null && interceptor.putsOff(item)) return;
         if (item.node != NOBODY && ready[item.node] == null && heldUp(item)) return;
         handled++;
         enter(item.key);
@@ -445,7 +456,7 @@ public final class Simulation<N extends Node<?>> {
         Said.Known known = classes.of(msg);
         Said said = known.said;
         boolean open = !said.isFixed() && !settings.changing() && !Immutable.is(msg);
-        if (recorder.needsText() || open) said = known.written(msg, settings.strict());
+        if (recorder.needsText() || open || settings.changing() && recorder.defers()) said = known.written(msg, settings.strict());
         if (!recorder.keeps()) laterSends.add(known, msg);
         long seq = record(Kind.SEND, from.index, sender, receiver, Event.NONE, said, msg);
         sent++;
@@ -501,6 +512,7 @@ public final class Simulation<N extends Node<?>> {
 
     /** Records an event of a message or a timer, and returns its number. */
     private long record(Kind kind, int node, int from, int to, long cause, Said said, Object what) {
+        if (recorder.defers()) return recorder.add(now, kind, node, from, to, cause, said.digested(), what, said.text());
         if (!recorder.needsText() || said.isWhole() && !recorder.keeps()) {
             return recorder.addToDigest(now, kind, node, from, to, said.digested());
         }
@@ -530,7 +542,8 @@ public final class Simulation<N extends Node<?>> {
 
     private Said timer(Object msg) {
         Said.Known known = classes.of(msg);
-        return recorder.needsText() ? known.written(msg, settings.strict()) : known.said;
+        boolean needsText = recorder.needsText() || recorder.defers() && !known.said.isFixed() && !Immutable.is(msg);
+        return needsText ? known.written(msg, settings.strict()) : known.said;
     }
 
     void set(SimNode node, Duration delay, Object msg) {
@@ -538,6 +551,7 @@ public final class Simulation<N extends Node<?>> {
         long seq = record(Kind.SET, node.index, NOBODY, NOBODY, Event.NONE, said, msg);
         var item = new Item(Item.FIRE, Math.addExact(now, evenClocks ? delay.toNanos() : node.ownClock().real(delay.toNanos())), node.index, NOBODY, NOBODY, msg, seq, said, nextKey());
         if (states) recorder.due(seq, item.time);
+        else if (recorder.defers()) timeScales |= Long.highestOneBit(item.time - now);
         Item earlier = node.put(item);
         if (earlier != null) earlier.cancelled = true;
         queue.add(item);
@@ -712,7 +726,7 @@ public final class Simulation<N extends Node<?>> {
 
     void log(SimNode n, String text) {
         var line = new LogLine(n.now(), text);
-        recorder.add(now, Kind.LOG, n.index, NOBODY, NOBODY, Event.NONE, line, recorder.needsText() ? Canon.text(line) : null);
+        recorder.add(now, Kind.LOG, n.index, NOBODY, NOBODY, Event.NONE, line, recorder.needsText() || recorder.defers() ? Canon.text(line) : null);
     }
 
     /** Who offers this service: not a member. */
@@ -769,6 +783,42 @@ public final class Simulation<N extends Node<?>> {
     void heal(Fault.Cut cut) {
         injector.heal(cut);
         struck.set(struck.lastIndexOf(cut), new Fault.Cut(cut.at(), Duration.ofNanos(now), cut.from(), cut.to(), cut.oneWay()));
+    }
+
+    /** See {@link Controls#begin}. The fault is not among {@link #faults}: its caller knows when it ends. */
+    void begin(Fault fault, int position) {
+        planned = plannedAtStart + 2L * position;
+        injector.plan(fault);
+    }
+
+    void end(Fault fault, int position, long time) {
+        schedule(time, Purpose.FAULT.root(settings.seed(), plannedAtStart + 2L * position + 1), () -> injector.heal(fault));
+    }
+
+    void schedule(long time, long actionKey, Runnable action) {
+        queue.add(Item.action(time, actionKey, action));
+    }
+
+    /** Its draws depend only on its time, so that other cues can be left out. */
+    void cue(int node, long time, Object value) {
+        schedule(time, Picks.key(settings.seed(), node, time), () -> {
+            if (!nodes[node].up) return;
+            Said said = timer(value);
+            long seq = record(Kind.SET, node, NOBODY, NOBODY, Event.NONE, said, value);
+            queue.add(new Item(Item.FIRE, now, node, NOBODY, NOBODY, value, seq, said, nextKey()));
+        });
+    }
+
+    void deferText() {
+        recorder.deferText();
+    }
+
+    EventLog log() {
+        return recorder.log();
+    }
+
+    long handled() {
+        return handled;
     }
 
     /** The number of the last event that has been kept so far, or {@link Event#NONE}. */
@@ -946,7 +996,7 @@ public final class Simulation<N extends Node<?>> {
     }
 
     @SuppressWarnings("unchecked")
-    private List<N> instances() {
+    List<N> instances() {
         var all = new ArrayList<N>();
         for (SimNode n : nodes) all.add((N) n.node);
         return java.util.Collections.unmodifiableList(all);         // holds null for a node that never came to life
@@ -992,6 +1042,12 @@ public final class Simulation<N extends Node<?>> {
 
         @Override public void resume(SimNode n) {
             Simulation.this.resume(n);
+        }
+
+        @Override public void intercept(Fault fault, boolean begins) {
+            if (queue instanceof Schedule) return;                  // it has their effects in it
+            if (interceptor == null) interceptor = new Interceptor(typeOf, picks == null ? queue::add : picks::pass, settings.fifo());
+            if (begins) interceptor.begin(fault); else interceptor.end(fault, now);
         }
 
         @Override public void note(Kind kind, SimNode n, String text) {

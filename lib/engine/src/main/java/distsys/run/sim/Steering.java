@@ -7,7 +7,6 @@ import distsys.run.Settings;
 import distsys.run.world.Purpose;
 import distsys.trace.Event;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +26,7 @@ public final class Steering {
     /** Remembers each message under the number of its send, and keeps back the timers that must wait. */
     private static final class Mailbag extends Detour {
         private final Map<Long, Item> sent = new HashMap<>();
-        /** By node, the timers that are overdue. A node has an entry only while its timers are held. */
-        private final Map<Integer, List<Item>> held = new HashMap<>();
+        private final HeldTimers held = new HeldTimers();
 
         Mailbag() {
             super(new CalendarQueue());
@@ -41,9 +39,7 @@ public final class Steering {
 
         @Override public Item remove() {
             Item item = super.remove();
-            if (item.kind != Item.FIRE || item.cancelled || !held.containsKey(item.node)) return item;
-            held.get(item.node).add(item);
-            return nothing(item.time);
+            return held.takes(item) ? nothing(item.time) : item;
         }
     }
 
@@ -98,17 +94,12 @@ public final class Steering {
 
     /** From now on this node's timers do not fire, as if its timer thread were starved. It still handles messages. */
     public void holdTimers(int node) {
-        queue.held.putIfAbsent(node, new ArrayList<>());
+        queue.held.hold(node);
     }
 
     /** Its timers fire again, beginning with those that are overdue, in their order. */
     public void releaseTimers(int node) {
-        long time = now();
-        for (Item timer : queue.held.getOrDefault(node, List.of())) {
-            timer.time = ++time;
-            queue.pass(timer);
-        }
-        queue.held.remove(node);
+        queue.held.release(node, now(), queue::pass);
     }
 
     /** The nemesis is called after this delay, even if nothing else happens by then. */

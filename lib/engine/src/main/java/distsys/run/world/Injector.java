@@ -16,7 +16,7 @@ public final class Injector<H extends Host> {
     private final World<H> world;
     private final H[] nodes;
     private final Links links;
-    /** What would heal each cut that was planned without an end. */
+    /** What would end each fault that was planned without an end. */
     private final Map<Fault, Runnable> open = new IdentityHashMap<>(0);
 
     public Injector(World<H> world, H[] nodes, Links links) {
@@ -43,6 +43,8 @@ public final class Injector<H extends Host> {
             case Fault.Straggler f -> during(f, nodes[f.node()], () -> { }, () -> { }); // the machine asks it: Fault.SlowsWork
             case Fault.LostMessage f -> { }                                             // the simulator counts the events
             case Fault.LoseOne _, Fault.DelayOne _, Fault.DuplicateOne _, Fault.CrashAtSend _ -> { }   // and the messages: sim.Picks
+            case Fault.Drop _, Fault.Hold _, Fault.Repeat _, Fault.LateTimers _ ->
+                    during(fault, null, () -> world.intercept(fault, true), () -> world.intercept(fault, false));
             case Fault.Weather f -> during(f, null, () -> links.worsen(f), () -> links.improve(f));
             case Fault.Crash f -> at(f, () -> world.crash(nodes[f.node()]), () -> world.restart(nodes[f.node()]));
             case Fault.CrashInside f -> crashInside(f, nodes[f.node()]);
@@ -91,12 +93,11 @@ public final class Injector<H extends Host> {
             links.cut(between);
             note(Kind.CUT, null, sides);
         }, heal);
-        if (f.until() == null) open.put(f, heal);
     }
 
-    /** Ends a cut that has begun, and was planned without an end. */
-    public void heal(Fault.Cut cut) {
-        open.remove(cut).run();
+    /** Ends a fault that has begun, and was planned without an end. */
+    public void heal(Fault fault) {
+        open.remove(fault).run();
     }
 
     private void strobe(Fault.ClockStrobe f) {
@@ -133,7 +134,7 @@ public final class Injector<H extends Host> {
 
     private void at(Fault f, Runnable begin, Runnable end) {
         world.at(f.at(), begin);
-        if (f.until() != null) world.at(f.until(), end);
+        if (f.until() != null) world.at(f.until(), end); else open.put(f, end);
     }
 
     private void note(Kind kind, H n, String text) {

@@ -31,7 +31,11 @@ public final class Recorder {
     private final List<NodeId> ids;
     private final Digest digest;
     private final boolean strict;
-    private final List<Event> events;
+    private List<Event> events;
+    /** The same list if the text of messages is deferred, or else null. */
+    private EventLog log;
+    /** Caches {@code room > 0 && log != null}. */
+    private boolean defers;
     private final Map<Long, Map<String, String>> changes = new HashMap<>();
     private final Map<NodeId, FieldReader> readers = new HashMap<>();
     private final Map<Long, Long> deadlines = new HashMap<>();
@@ -70,7 +74,26 @@ public final class Recorder {
 
     /** A read-only view of the events that have been kept so far. */
     public List<Event> events() {
-        return Collections.unmodifiableList(events);
+        return log != null ? log : Collections.unmodifiableList(events);
+    }
+
+    /** Keeps messages rather than their text, unless something needs that during the run. Call it before the first event. */
+    public void deferText() {
+        if (log != null || strict || settings.states() || tape != null || room == 0) return;
+        log = new EventLog();
+        events = log;
+        defers = true;
+        needsText = false;
+    }
+
+    /** Null unless text is {@linkplain #deferText deferred}. */
+    public EventLog log() {
+        return log;
+    }
+
+    /** Whether the next event will be kept with its value, which needs a text only if it can change. */
+    public boolean defers() {
+        return defers;
     }
 
     /** Whether the next event will be kept, so that its payload's text is needed. */
@@ -93,7 +116,7 @@ public final class Recorder {
         end = time;
         digest.add(time, kind, node, from, to, type, payload, text != null && isCurrent(kind, payload) ? text : null);
         if (strict && payload != null && text != null) hidden.add(text);
-        if (room > 0) keep(time, kind, node, from, to, cause, text);
+        if (room > 0) keep(time, kind, node, from, to, cause, payload, text);
         return seq++;
     }
 
@@ -109,13 +132,17 @@ public final class Recorder {
     }
 
     /** Adds the next event to the trace. */
-    private void keep(long time, Kind kind, int node, int from, int to, long cause, String text) {
+    private void keep(long time, Kind kind, int node, int from, int to, long cause, Object payload, String text) {
         if (text != null) charactersLeft -= text.length();
         room = charactersLeft < 0 && seq + 1 >= fewestEvents ? 0 : room - 1;
-        if (room == 0) needsText = strict;
+        if (room == 0) {
+            needsText = strict;
+            defers = false;
+        }
         if (tape != null) tape.event(seq, time, kind);
         if (kind == Kind.FIRE && !deadlines.isEmpty()) deadlines.remove(cause, time);      // the event itself says so
-        events.add(new Event(seq, time, id(node), kind, cause, id(from), id(to), text == null ? "" : text));
+        var event = new Event(seq, time, id(node), kind, cause, id(from), id(to), text == null ? "" : text);
+        if (log == null) events.add(event); else log.append(event, payload);
     }
 
     /** Whether the text from when the payload was sent or set still holds, so that a strict digest need not write it again. */

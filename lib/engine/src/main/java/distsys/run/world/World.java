@@ -1,6 +1,7 @@
 package distsys.run.world;
 
 import distsys.model.NodeId;
+import distsys.run.Fault;
 import distsys.trace.Kind;
 import java.time.Duration;
 
@@ -31,6 +32,11 @@ public interface World<H extends Host> {
 
     /** The pause is over. */
     void resume(H host);
+
+    /** A fault of arriving messages or of timers begins or ends. Other engines than the simulator have refused those beforehand. */
+    default void intercept(Fault fault, boolean begins) {
+        throw new UnsupportedOperationException(fault.refusal(Fault.Engine.LIVE));
+    }
 
     /** Writes down a fault that struck or ended; {@code host} null for one of the network. */
     void note(Kind kind, H host, String text);

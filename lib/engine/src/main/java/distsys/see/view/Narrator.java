@@ -1,6 +1,7 @@
 package distsys.see.view;
 
 import distsys.model.NodeId;
+import distsys.run.world.MessageTypes;
 import distsys.see.text.Words;
 import distsys.trace.Event;
 import distsys.trace.Kind;
@@ -128,9 +129,18 @@ final class Narrator {
         return switch (e.type()) {
             case "CrashInside" -> begins ? "A crash in the middle of a method became possible" + where : "No crash happened" + where;
             case "Lag" -> begins ? "The network began to delay some messages" : "The network stopped delaying new messages";
+            case "Drop" -> "The network " + (begins ? "began to lose " : "stopped losing ") + messages(e);
+            case "Hold" -> "The network " + (begins ? "began to hold back " : "released the held ") + messages(e);
+            case "Repeat" -> "The network " + (begins ? "began to keep copies of " : "released its copies of ") + messages(e);
+            case "LateTimers" -> begins ? "Some timers stopped firing" : "The late timers fired";
             case "Weather" -> begins ? "The network became unreliable" : "The network recovered";
             default -> "The fault " + quoted(Shorthand.cut(Words.fault(e.type()))) + (begins ? " began" : " ended") + where;
         };
+    }
+
+    private static String messages(Event fault) {
+        String type = fault.message().text("type");
+        return type.equals("null") || type.equals(MessageTypes.PLAIN) ? "messages on some links" : type + " messages";
     }
 
     static String effectOf(String partition) {

@@ -1,0 +1,150 @@
+package distsys;
+
+import distsys.model.Node;
+import distsys.run.Fault;
+import distsys.run.FaultModel;
+import distsys.run.Outcome;
+import distsys.run.Prints;
+import distsys.run.Supervision;
+import distsys.run.search.FaultScript;
+import distsys.run.search.FaultSource;
+import distsys.run.search.FaultWords;
+import distsys.run.search.ScriptShrinker;
+import distsys.run.search.Searcher;
+import distsys.see.Shown;
+import distsys.trace.Plural;
+import distsys.trace.Times;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * A search for faults that break a cluster: see {@link Cluster#searchFaults}. It runs when its
+ * result is first asked for, and gives the same result on any machine.
+ *
+ * @param <N> the class of the cluster's nodes
+ */
+public final class FaultSearch<N extends Node<?>> implements Shown {
+
+    static final long STEPS = 500_000;
+    /** In a run, how many steps the recovery may take. */
+    private static final long RECOVERY_STEPS = 50_000;
+    private static final String NO_PROGRESS = "no progress";
+
+    private final Cluster<N> cluster;
+    private final String goal;
+    private final Predicate<? super List<N>> isMet;
+    private final FaultModel model;
+    private final long steps;
+    /** Null until the search has run. */
+    private Searcher searcher;
+    /** Null if no run has failed. */
+    private FaultScript found;
+    private Run<N> run;
+
+    FaultSearch(Cluster<N> cluster, String goal, Predicate<? super List<N>> isMet, FaultModel model,
+                long steps) {
+        this.cluster = cluster;
+        this.goal = goal;
+        this.isMet = isMet;
+        this.model = model;
+        this.steps = steps;
+    }
+
+    /** The same search with only the faults of this model. */
+    public FaultSearch<N> within(FaultModel allowed) {
+        if (allowed.client() >= 0) {
+            throw new IllegalArgumentException("only a check's search cues a client; in a cluster,"
+                    + " let the client send its requests on a timer");
+        }
+        return new FaultSearch<>(cluster, goal, isMet, allowed, steps);
+    }
+
+    /** The same search for this many deliveries, losses and timers in all; 500,000 if not set. */
+    public FaultSearch<N> steps(long count) {
+        if (count < 1) throw new IllegalArgumentException("a search takes at least 1 step");
+        return new FaultSearch<>(cluster, goal, isMet, model, count);
+    }
+
+    /** Whether some run has failed. If none has, that proves nothing. */
+    public boolean failed() {
+        search();
+        return found != null;
+    }
+
+    /** The faults that the failure needs, as a plan for {@link Cluster#faults}; else empty. */
+    public List<Fault> faults() {
+        return failed() ? found.faults() : List.of();
+    }
+
+    /**
+     * The run that fails, with only those faults.
+     *
+     * @throws IllegalStateException if none has failed
+     */
+    public Run<N> run() {
+        if (!failed()) throw new IllegalStateException("no run has failed; ask failed() first");
+        if (run == null) {
+            Duration end = Duration.ofNanos(found.healed()).plus(model.recovery());
+            run = cluster.seed(found.seed()).faultsLast(found.faults()).until(end).run();
+        }
+        return run;
+    }
+
+    /** This search, or its failure as an exception. */
+    public FaultSearch<N> orThrow() {
+        if (failed()) throw new Run.NodeFailure(found.seed(), failure(), run().cause());
+        return this;
+    }
+
+    private void search() {
+        if (searcher != null) return;
+        var started = new Searcher(cluster.ownSeed(), steps);
+        try (var _ = Prints.leftOut("while faults were tried")) {
+            for (FaultSource faults = started.next(); faults != null; faults = started.next()) {
+                String kind = kindOfFailure(faults);
+                if (kind == null || !kind.equals(kindOfFailure(faults.script()))) continue;
+                found = ScriptShrinker.shrink(faults.script(), less -> kind.equals(kindOfFailure(less)));
+                break;
+            }
+        }
+        searcher = started;
+    }
+
+    /** Makes the run. Null if it has met the goal. */
+    private String kindOfFailure(FaultSource faults) {
+        boolean[] hasRecovered = {false};
+        Outcome<N> outcome = cluster.underFaults(faults, model, RECOVERY_STEPS, nodes -> {
+            hasRecovered[0] = isMet.test(nodes);
+            return hasRecovered[0];
+        });
+        if (outcome.failure() == null) return hasRecovered[0] ? null : NO_PROGRESS;
+        Throwable cause = outcome.failure().cause();
+        return cause instanceof Supervision.Violated broken ? "always " + broken.claim()
+                : cause == null ? outcome.failure().sentence() : cause.getClass().getName();
+    }
+
+    private String failure() {
+        String what = run().failed() ? run().failure()
+                : "“" + goal + "” did not come true within " + Times.text(model.recovery())
+                        + (faults().isEmpty() ? "." : " after the last fault.");
+        long end = run().failed() ? run().trace().end() : Long.MAX_VALUE;
+        List<String> told = FaultWords.of(faults().stream()
+                .filter(fault -> fault.at().toNanos() <= end).toList(), cluster.ids());
+        return what + (told.isEmpty() ? "\nThat takes no fault at all."
+                : "\nThat takes " + Plural.of(told.size(), "fault") + ":\n  " + String.join("\n  ", told));
+    }
+
+    @Override public String text() {
+        if (!failed()) {
+            return "No failure in " + Plural.of(searcher.runs(), "run") + ": “" + goal
+                    + "” came true after the faults of each. A search samples, and proves nothing.";
+        }
+        return "Run " + Plural.number(searcher.runs()) + " failed (seed " + found.seed() + "). "
+                + failure() + "\nTo look at it, call .run().view() on this search.";
+    }
+
+    @Override public String toString() {
+        return text();
+    }
+}

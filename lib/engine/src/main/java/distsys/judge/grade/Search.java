@@ -1,0 +1,74 @@
+package distsys.judge.grade;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * An exercise's fault search: many short runs under faults that nobody has scripted, each of which
+ * ends with everything healed. It runs on every seed, once a property's other runs have passed, and
+ * not in stages. A failure is shown with only the faults that it needs.
+ *
+ * {@snippet :
+ * @Override public Search<?, ?> search() {
+ *     return Search.of(Bank::underFaults).checking("balance", Bank::addsUp)
+ *             .checking("answers", Bank::hasAnsweredAll);
+ * }
+ * }
+ *
+ * @param <T> what the learner's class is
+ * @param <R> what a run leaves behind for the claims
+ */
+public final class Search<T, R> {
+
+    private static final long STEPS = 60_000;
+
+    final Function<Trial<T>, R> scenario;
+    final Predicate<R> isFair;
+    /** By property. */
+    final Map<String, Consumer<R>> claims;
+    /** In the visible check. */
+    final long steps;
+
+    private Search(Function<Trial<T>, R> scenario, Predicate<R> isFair,
+                   Map<String, Consumer<R>> claims, long steps) {
+        this.scenario = scenario;
+        this.isFair = isFair;
+        this.claims = claims;
+        this.steps = steps;
+    }
+
+    /**
+     * @param scenario calls {@link Trial#underFaults}, and then makes one run. Each run has a trial
+     *                 with a seed of its own, from which it may draw its workload and its latencies
+     */
+    public static <T, R> Search<T, R> of(Function<Trial<T>, R> scenario) {
+        return new Search<>(scenario, _ -> true, Map.of(), STEPS);
+    }
+
+    /**
+     * The property with this method name fails if {@code claim} throws a {@link Violation} for some
+     * run. At least one claim should demand progress after {@link Trial#healed}.
+     */
+    public Search<T, R> checking(String property, Consumer<R> claim) {
+        var all = new LinkedHashMap<>(claims);
+        all.merge(property, claim, Consumer::andThen);
+        return new Search<>(scenario, isFair, all, steps);
+    }
+
+    /** Other runs are not judged. It is for promises of the task that a model cannot express. */
+    public Search<T, R> onlyIf(Predicate<R> keepsThePromises) {
+        return new Search<>(scenario, isFair.and(keepsThePromises), claims, steps);
+    }
+
+    /**
+     * How many deliveries, losses and timers the visible check's search takes in all; 60,000 if not
+     * set. The check that counts takes three times as many.
+     */
+    public Search<T, R> steps(long visible) {
+        if (visible < 1) throw new IllegalArgumentException("a search takes at least 1 step");
+        return new Search<>(scenario, isFair, claims, visible);
+    }
+}

@@ -1,0 +1,158 @@
+package distsys.judge.grade;
+
+import distsys.run.Fault;
+import distsys.run.search.FaultScript;
+import distsys.run.search.FaultSource;
+import distsys.run.search.FaultWords;
+import distsys.run.search.ScriptShrinker;
+import distsys.run.search.Searcher;
+import distsys.trace.Event;
+import distsys.trace.Kind;
+import distsys.trace.Plural;
+import distsys.trace.Trace;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Runs a {@link Search} for one property and one seed. All properties share its runs. */
+final class SearchCheck<T, R> implements Consumer<Trial<T>> {
+
+    /** The check that counts searches this many times as long. */
+    private static final int LONGER = 3;
+    /** Of the learner's code, for each step of the search: room for a scan of a long log. */
+    private static final long CODE_PER_STEP = 2_000;
+    /** Of the search, for shrinking a failure. */
+    private static final long SHRINKING = 500_000;
+    /** More faults than this are counted rather than told. */
+    private static final int MOST_TOLD = 8;
+    private static final Set<Kind> BEGINNINGS = Set.of(Kind.CRASH, Kind.CUT, Kind.PAUSE, Kind.FAULT);
+
+    private final Search<T, R> search;
+    private final String property;
+    /** For each seed. */
+    private final long steps;
+
+    private SearchCheck(Search<T, R> search, String property, long steps) {
+        this.search = search;
+        this.property = property;
+        this.steps = steps;
+    }
+
+    /** Null if the exercise's search has no claim for this property. */
+    @SuppressWarnings("unchecked")
+    static <T> SearchCheck<T, ?> of(Exercise exercise, String property, Scope scope) {
+        var search = (Search<T, ?>) exercise.search();
+        if (search == null || scope.isOfStage()) return null;
+        search.claims.keySet().forEach(key -> Grader.method(exercise, key));    // refuses a typo
+        if (!search.claims.containsKey(property)) return null;
+        // Not of this scope's own runs: a seed must give the same search when it is repeated alone.
+        Scope whole = scope.isVisible() ? exercise.visible() : exercise.submission();
+        long all = scope.isVisible() ? search.steps : LONGER * search.steps;
+        return new SearchCheck<>(search, property, all / (whole.runs() - whole.also().size()));
+    }
+
+    /** The steps that the learner's code may take for it, on this many seeds. */
+    long budget(int seeds) {
+        return CODE_PER_STEP * (steps * seeds + SHRINKING);
+    }
+
+    @Override public void accept(Trial<T> trial) {
+        FaultScript found = trial.once(Search.class, () -> find(trial)).get(property);
+        if (found == null) return;
+        // A failure counts only if ordinary faults repeat it.
+        Error failure = replay(trial.within(found));
+        if (failure == null) return;
+        if (trial.isShown()) {
+            String id = Outcomes.idOf(failure);
+            found = ScriptShrinker.shrink(found, smaller -> {
+                Error again = replay(trial.within(smaller));
+                return again != null && Outcomes.idOf(again).equals(id);
+            });
+            Error shrunk = replay(trial.shownWithin(found));
+            // A learner's field may be of a kind that cannot be shown.
+            failure = shrunk != null && Outcomes.idOf(shrunk).equals(id) || trial.isIllustrated()
+                    ? shrunk : replay(trial.within(found));
+        }
+        trial.failsInSearch();
+        if (failure != null) throw failure instanceof Violation v ? told(v, found) : failure;
+    }
+
+    /** By property, the first run that fails it. */
+    private Map<String, FaultScript> find(Trial<T> trial) {
+        var found = new HashMap<String, FaultScript>();
+        Searcher searcher = searcher(trial, steps);
+        while (found.size() < search.claims.size() && !(trial.isShown() && found.containsKey(property))) {
+            FaultSource faults = searcher.next();
+            if (faults == null) break;
+            Trial<T> one = trial.within(faults);
+            try {
+                R run = make(one);
+                if (!search.isFair.test(run)) continue;
+                search.claims.forEach((key, claim) -> {
+                    if (found.containsKey(key) || failure(claim, run) == null) return;
+                    found.put(key, faults.script());
+                });
+            } catch (Violation | LearnersFault stopped) {
+                if (!one.hasSearched()) throw stopped;
+                if (stopped instanceof LearnersFault fault && fault.isHopeless()) throw fault;
+                search.claims.keySet().forEach(key -> found.putIfAbsent(key, faults.script()));
+            } finally {
+                trial.count(one);
+            }
+        }
+        return found;
+    }
+
+    static Searcher searcher(Trial<?> trial, long steps) {
+        return new Searcher(trial.seed(), steps);
+    }
+
+    private R make(Trial<T> trial) {
+        R run = search.scenario.apply(trial);
+        if (trial.hasSearched()) return run;
+        throw new IllegalStateException("a search's scenario calls underFaults(…), and then run(…)");
+    }
+
+    /** Null if the property holds on that trial's run. */
+    private Error replay(Trial<T> trial) {
+        try {
+            R run = make(trial);
+            return search.isFair.test(run) ? failure(search.claims.get(property), run) : null;
+        } catch (Violation | LearnersFault stopped) {
+            if (stopped instanceof LearnersFault fault && fault.isHopeless()) throw fault;
+            return stopped;
+        }
+    }
+
+    private Violation failure(Consumer<R> claim, R run) {
+        try {
+            claim.accept(run);
+            return null;
+        } catch (Violation broken) {
+            return broken;
+        }
+    }
+
+    /** Names the faults, and puts their beginnings into the story. */
+    private static Violation told(Violation broken, FaultScript script) {
+        Trace trace = broken.trace();
+        if (trace == null) return broken;
+        List<Fault> faults = script.faults().stream()
+                .filter(fault -> fault.at().toNanos() <= trace.end()).toList();
+        if (faults.isEmpty()) return broken;
+        String count = "The check's fault search found this run, which has "
+                + Plural.of(faults.size(), "fault") + ".";
+        if (faults.size() > MOST_TOLD) return broken.adding(count);
+        Violation told = broken.adding(count + " "
+                + String.join(" ", FaultWords.of(faults, trace.nodes())));
+        for (Event e : trace.events()) {
+            boolean isNamed = broken.clues().events().containsKey(e.seq());
+            if (BEGINNINGS.contains(e.kind()) && !e.type().equals("CrashInside") && !isNamed) {
+                told = told.because(e, "");
+            }
+        }
+        return told;
+    }
+}

@@ -1,0 +1,68 @@
+package distsys.run.search;
+
+import distsys.model.Draws;
+import distsys.trace.Event;
+import distsys.trace.Kind;
+import java.util.List;
+
+/** Where the action of a run is, so that a fault can strike there. Nodes are given by index. */
+final class Aim {
+
+    private static final int NOBODY = -1;
+
+    /** The node of the event that the move has waited for, or else of the latest one. */
+    private int actor = NOBODY;
+    /** The latest message up to then. */
+    private int sender = NOBODY, receiver = NOBODY;
+    private String type;
+    /** The last node to send to several others at once, as leaders and coordinators do. */
+    private int broadcaster = NOBODY;
+    private Event lastSend;
+
+    /** @param messageType null unless it is a message within the model's network */
+    void note(Event e, String messageType) {
+        actor = e.node().index();
+        if (messageType == null) return;
+        sender = e.from().index();
+        receiver = e.to().index();
+        type = messageType;
+        if (e.kind() != Kind.SEND) return;
+        if (lastSend != null && lastSend.time() == e.time() && lastSend.from().index() == sender
+                && lastSend.to().index() != receiver) {
+            broadcaster = sender;
+        }
+        lastSend = e;
+    }
+
+    /** One of these nodes, most likely one that is involved. */
+    int node(Draws draws, List<Integer> among) {
+        int chosen = switch (draws.nextInt(6)) {
+            case 0, 1 -> actor;
+            case 2 -> actor == sender ? receiver : sender;
+            case 3, 4 -> broadcaster;
+            default -> NOBODY;
+        };
+        return among.contains(chosen) ? chosen : draws.pick(among);
+    }
+
+    /** The one of these nodes that seems to lead, or else any. */
+    int broadcaster(Draws draws, List<Integer> among) {
+        return among.contains(broadcaster) ? broadcaster : draws.pick(among);
+    }
+
+    boolean hasMessage() {
+        return type != null;
+    }
+
+    int sender() {
+        return sender;
+    }
+
+    int receiver() {
+        return receiver;
+    }
+
+    String type() {
+        return type;
+    }
+}

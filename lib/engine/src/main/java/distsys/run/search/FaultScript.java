@@ -1,0 +1,60 @@
+package distsys.run.search;
+
+import distsys.run.Fault;
+import distsys.run.FaultModel;
+import distsys.run.FaultModel.Cue;
+import distsys.run.Settings;
+import distsys.run.sim.Controls;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * A run of the search, with everything at fixed times, in nanoseconds.
+ *
+ * @param faults   all of which end. The crashes come first: what a restarted node draws depends on
+ *                 its crash's place in the plan, so that must not move when other faults are removed
+ * @param requests when the client is cued
+ * @param healed   when the recovery begins
+ * @param steps    how many the run had taken by then
+ */
+public record FaultScript(long seed, List<Fault> faults, List<Long> requests, long healed,
+                          long steps) implements FaultSource {
+
+    /** A step records its own event and what its handler does. */
+    private static final int EVENTS_PER_STEP = 8;
+
+    public FaultScript {
+        faults = List.copyOf(faults);
+        requests = List.copyOf(requests);
+    }
+
+    @Override public Settings applyTo(Settings own, FaultModel model) {
+        return withRoom(own, steps).withSeed(seed).withMore(faults)
+                .withUntil(Duration.ofNanos(healed).plus(model.recovery()));
+    }
+
+    static Settings withRoom(Settings own, long steps) {
+        long keep = Math.min(own.keep() + EVENTS_PER_STEP * steps, Integer.MAX_VALUE);
+        return own.withEvents(own.events() + steps).withKeep((int) keep, own.states());
+    }
+
+    @Override public void attach(Controls run, FaultModel model, Goal goal) {
+        for (long time : requests) run.cue(model.client(), time, Cue.REQUEST);
+        announce(run, model, healed);
+        run.endWhen(() -> hasRecovered(run, healed, goal));
+    }
+
+    static void announce(Controls run, FaultModel model, long healed) {
+        if (model.client() >= 0) run.cue(model.client(), healed, Cue.HEALED);
+        else run.wakeAt(healed);
+    }
+
+    static boolean hasRecovered(Controls run, long healed, Goal goal) {
+        boolean isHealed = run.simulation().now() >= healed;
+        return goal.isMet(isHealed) && isHealed;
+    }
+
+    @Override public FaultScript script() {
+        return this;
+    }
+}

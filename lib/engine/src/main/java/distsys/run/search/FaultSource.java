@@ -1,0 +1,32 @@
+package distsys.run.search;
+
+import distsys.run.FaultModel;
+import distsys.run.Settings;
+import distsys.run.sim.Controls;
+
+/** Gives one simulation its faults, and ends it once the system has recovered or run out of time. */
+public interface FaultSource {
+
+    /** Says whether the system has recovered. */
+    @FunctionalInterface
+    interface Goal {
+        /**
+         * Called before every event.
+         *
+         * @param isHealed whether all faults have ended. Until then, the result is ignored
+         */
+        boolean isMet(boolean isHealed);
+    }
+
+    /** Of the run. */
+    long seed();
+
+    /** The run's settings. Their own limit of events is left for the recovery. */
+    Settings applyTo(Settings own, FaultModel model);
+
+    /** Call this before the run begins. */
+    void attach(Controls run, FaultModel model, Goal goal);
+
+    /** What has happened in the run, once that is over. */
+    FaultScript script();
+}

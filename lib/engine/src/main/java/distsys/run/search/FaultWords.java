@@ -1,0 +1,63 @@
+package distsys.run.search;
+
+import distsys.model.NodeId;
+import distsys.run.Fault;
+import distsys.run.world.MessageTypes;
+import distsys.trace.Times;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+
+/** Tells the faults of a {@link FaultScript} in words. */
+public final class FaultWords {
+
+    private final List<NodeId> ids;
+
+    private FaultWords(List<NodeId> ids) {
+        this.ids = ids;
+    }
+
+    /** A sentence for each fault, in the order in which they began. */
+    public static List<String> of(List<Fault> faults, List<NodeId> ids) {
+        var words = new FaultWords(ids);
+        return faults.stream().sorted(Comparator.comparing(Fault::at)).map(words::sentence).toList();
+    }
+
+    private String sentence(Fault fault) {
+        String at = time(fault.at()), until = time(fault.until());
+        String span = at.equals(until) ? "At " + at + ", " : "From " + at + " to " + until + ", ";
+        return switch (fault) {
+            case Fault.Cut f -> span + names(f.from())
+                    + (f.oneWay() ? " could not send to " : " could not talk with ") + names(f.to());
+            case Fault.Drop f -> span + messages(f) + " were lost";
+            case Fault.Hold f -> span + messages(f) + " were held back";
+            case Fault.Repeat f -> "At " + until + ", " + messages(f) + " since " + at + " arrived again";
+            case Fault.Crash f -> span + ids.get(f.node())
+                    + (at.equals(until) ? " crashed and restarted" : " was down");
+            case Fault.CrashInside f -> "After " + at + ", " + ids.get(f.node())
+                    + " crashed in the middle of a handler. It restarted at " + until;
+            case Fault.Pause f -> span + ids.get(f.node()) + " was paused";
+            case Fault.LateTimers f -> span + (f.nodes().size() == ids.size() ? "all timers"
+                    : "the timers of " + names(f.nodes())) + " were late";
+            default -> throw new IllegalArgumentException("not a fault of the search: " + fault);
+        } + ".";
+    }
+
+    private String messages(Fault.OnArrival fault) {
+        boolean isNamed = fault.type() != null && !fault.type().equals(MessageTypes.PLAIN);
+        return (isNamed ? fault.type() + " " : "") + "messages from " + names(fault.from()) + " to "
+                + names(fault.to());
+    }
+
+    private String names(List<Integer> nodes) {
+        List<String> names = nodes.stream().map(node -> ids.get(node).name()).toList();
+        int last = names.size() - 1;
+        return last == 0 ? names.getFirst()
+                : String.join(", ", names.subList(0, last)) + " and " + names.getLast();
+    }
+
+    /** To the millisecond. */
+    public static String time(Duration time) {
+        return Times.text(Math.round(time.toNanos() / 1e6) * 1_000_000);
+    }
+}
