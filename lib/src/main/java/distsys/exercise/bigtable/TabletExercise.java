@@ -198,7 +198,8 @@ public final class TabletExercise implements Exercise {
                         Event[] marked = last.containsKey(key) ? new Event[] {last.get(key), step.heard} : new Event[] {step.heard};
                         String headline = found == null ? "A value is gone."
                                 : before(possible, key).contains(null) ? "What was deleted is back." : "An old value is read.";
-                        Violation wrong = broken(headline, "The client reads " + text(key) + " at " + Times.text(step.sent.time())
+                        Violation wrong = broken("wrong-read", headline,
+                                "The client reads " + text(key) + " at " + Times.text(step.sent.time())
                                 + " and gets " + text(found) + ". " + history(run, key, step))
                                 .expected(expected(before(possible, key)), text(found)).upTo(run.trace, marked);
                         throw withCauses(wrong, run, key, step);
@@ -306,18 +307,21 @@ public final class TabletExercise implements Exercise {
             String when = "After the " + (all ? "major" : "minor") + " compaction at " + Times.text(line.time()) + " the disk held "
                     + Plural.of(now, "version") + " in " + Plural.of(filesNow, "file") + ". ";
             if (all && (now > live.size() || filesNow > 1)) {
-                throw broken("A major compaction leaves too much.", when + Plural.of(live.size(), "key") + " had a value.")
+                throw broken("major-compaction-leaves-too-much", "A major compaction leaves too much.",
+                        when + Plural.of(live.size(), "key") + " had a value.")
                         .expected("at most " + Plural.of(live.size(), "version") + " in one file", now + " in " + filesNow)
                         .upTo(run.trace, line);
             }
             if (!all && now > stored + writes) {
-                throw broken("A minor compaction leaves too much.", when + "After the compaction before it there had been " + stored
+                throw broken("minor-compaction-leaves-too-much", "A minor compaction leaves too much.",
+                        when + "After the compaction before it there had been " + stored
                         + ", and " + Plural.of(writes, "write") + " followed. Either the log is not empty, or the new file repeats "
                         + "older versions.")
                         .expected("at most " + (stored + writes), now).upTo(run.trace, line);
             }
             if (!all && writes > 0 && filesNow <= files) {
-                throw broken("A minor compaction adds no file.", when + "After the compaction before it there had been "
+                throw broken("minor-compaction-adds-no-file", "A minor compaction adds no file.",
+                        when + "After the compaction before it there had been "
                         + Plural.of(files, "file") + ", and " + Plural.of(writes, "write") + " followed.")
                         .expected("at least " + Plural.of(files + 1, "file"), filesNow).upTo(run.trace, line);
             }

@@ -68,7 +68,7 @@ public final class ExitExercise implements Exercise {
             var load = load();
             if (Math.abs(given - load.number("net", "servers", "msgs-per-op")) < TWO_DECIMALS) return null;
             boolean all = Math.abs(given - load.number("net", "all", "msgs-per-op")) < 2 * TWO_DECIMALS;
-            return broken(all ? "That number includes the clients' messages." : "The load test gives another number.",
+            return broken("wrong-number", all ? "That number includes the clients' messages." : "The load test gives another number.",
                     String.format(Locale.ROOT, "You say %.2f messages per request.", given));
         });
     }
@@ -86,8 +86,9 @@ public final class ExitExercise implements Exercise {
         judge(trials, test -> {
             int given = test.valuesLost();
             if (given == (int) partitioned().number("workload", "lost-count")) return null;
-            return given == 0 ? broken("Values are lost.", "You say 0, but with these partitions Courier does lose values.")
-                    : broken("The logical test gives another number.", "You say " + Plural.of(given, "value") + ".");
+            return given == 0 ? broken("values-lost", "Values are lost.", "You say 0, but with these partitions Courier does lose values.")
+                    : broken("logical-test-gives-another-number", "The logical test gives another number.",
+                            "You say " + Plural.of(given, "value") + ".");
         });
     }
 
@@ -104,8 +105,9 @@ public final class ExitExercise implements Exercise {
             int given = test.lostValue();
             Spread spread = Spread.of(Incident.trace(), NODES);
             if (spread.lost().contains(given)) return null;
-            return spread.values().contains(given) ? broken("That value arrives.", "At the end every node has " + given + ".")
-                    : broken("There is no such value.", "No client has sent " + given + ".");
+            return spread.values().contains(given) ? broken("value-arrives", "That value arrives.",
+                    "At the end every node has " + given + ".")
+                    : broken("no-such-value", "There is no such value.", "No client has sent " + given + ".");
         });
     }
 
@@ -124,9 +126,11 @@ public final class ExitExercise implements Exercise {
         judge(trials, test -> {
             long given = test.fatalEvent(), fatal = fatal(Incident.trace(), lost());
             if (given == fatal) return null;
-            if (!Incident.trace().has(given)) return broken("There is no such event.", "The trace has no event #" + given + ".");
-            return given < fatal ? broken("That is too early.", "After event #" + given + " a node would still have sent the value.")
-                    : broken("That is too late.", "When event #" + given + " happened, no node was trying any more.");
+            if (!Incident.trace().has(given)) return broken("no-such-event", "There is no such event.",
+                    "The trace has no event #" + given + ".");
+            return given < fatal ? broken("too-early", "That is too early.",
+                    "After event #" + given + " a node would still have sent the value.")
+                    : broken("too-late", "That is too late.", "When event #" + given + " happened, no node was trying any more.");
         });
     }
 
@@ -144,8 +148,9 @@ public final class ExitExercise implements Exercise {
         judge(trials, test -> {
             String given = String.valueOf(test.cause());
             if (CAUSE.equals(given)) return null;
-            return CAUSES.contains(given) ? broken("Something else is wrong.", "\"" + given + "\" does not explain the fatal event.")
-                    : broken("That is none of the five names.", "You say \"" + given + "\"; the names are "
+            return CAUSES.contains(given) ? broken("something-else-wrong", "Something else is wrong.",
+                    "\"" + given + "\" does not explain the fatal event.")
+                    : broken("none-five-names", "That is none of the five names.", "You say \"" + given + "\"; the names are "
                     + String.join(", ", CAUSES) + ".");
         });
     }
@@ -167,9 +172,11 @@ public final class ExitExercise implements Exercise {
                 String given = String.valueOf(test.configuration(need)).strip().toUpperCase(Locale.ROOT);
                 if (given.equals(BEST.get(need))) continue;
                 String choice = "For \"" + need + "\" you chose \"" + given + "\".";
-                if (given.length() != 1 || !LETTERS.contains(given)) return broken("There is no such configuration.", choice);
-                return ENOUGH.get(need).contains(given) ? broken("Another configuration for " + need + " needs fewer messages.", choice)
-                        : broken("That configuration is too slow for " + need + ".", choice);
+                if (given.length() != 1 || !LETTERS.contains(given)) return broken("no-such-configuration",
+                        "There is no such configuration.", choice);
+                return ENOUGH.get(need).contains(given) ? broken("not-cheapest",
+                        "Another configuration for " + need + " needs fewer messages.", choice)
+                        : broken("too-slow", "That configuration is too slow for " + need + ".", choice);
             }
             return null;
         });

@@ -37,13 +37,13 @@ final class Extremes {
         for (int n = 1; n <= SMALL; n++) {
             var each = new Scenario(Overlay.grid(n), "In a cluster of " + n + ", every node gets a value of its own at the same time.");
             for (int node = 0; node < n; node++) each.tell(BEGIN, node, node, node + 1);
-            each.run(trial, Outage.SILENT).isComplete(MISSING);
+            each.run(trial, Outage.SILENT).isComplete("large-or-long-run", MISSING);
         }
         new Scenario(Overlay.tree(SOME, 4), "The cluster has " + SOME + " nodes.").tell(BEGIN, SOME - 1, 0, 1).tell(BEGIN, 0, 1, 2)
-                .run(trial, ofSeconds(20)).isComplete(MISSING);
+                .run(trial, ofSeconds(20)).isComplete("large-or-long-run", MISSING);
         new Scenario(Overlay.line(3), "One of three nodes gets " + MANY + " values at the same time.").tell(BEGIN, 2, 0, MANY)
-                .run(trial, MINUTE).isComplete(MISSING);
-        afterAPause(trial).isComplete(MISSING);
+                .run(trial, MINUTE).isComplete("large-or-long-run", MISSING);
+        afterAPause(trial).isComplete("large-or-long-run", MISSING);
     }
 
     static void fallsSilent(Trial<Node<?>> trial) {
@@ -55,11 +55,11 @@ final class Extremes {
     /** A short form of the two above, for a stage, which has to be quick. */
     static void floodsAndFallsSilent(Trial<Node<?>> trial) {
         new Scenario(Overlay.tree(CROWD, 4), "The cluster has " + CROWD + " nodes.").tell(BEGIN, 0, 0, 1)
-                .run(trial, ofSeconds(20)).isComplete(MISSING);
+                .run(trial, ofSeconds(20)).isComplete("large-or-long-run", MISSING);
         Duration end = ofMinutes(3);
         Scenario run = new Scenario(Overlay.complete(3), "Two of three nodes get the same " + FEW + " values at 1 s.")
                 .tell(BEGIN, 1, 0, FEW).tell(BEGIN, 2, 0, FEW).run(trial, end);
-        run.isComplete(MISSING);
+        run.isComplete("large-or-long-run", MISSING);
         run.none(run.sent(Outage.SILENT, end));
     }
 
@@ -72,24 +72,25 @@ final class Extremes {
     // ------------------------------------------------------------------ on a network that fails
 
     static void losesNothing(Trial<Node<?>> trial) {
-        new Scenario(Overlay.line(1), "The cluster has a single node.").tell(BEGIN, 0, 0, FEW).run(trial, ofSeconds(2)).isComplete(MISSING);
+        new Scenario(Overlay.line(1), "The cluster has a single node.").tell(BEGIN, 0, 0, FEW).run(trial, ofSeconds(2)).isComplete(
+                "large-or-long-run", MISSING);
         // It outlasts a thousand retries, and the question comes so late that even a wait without a cap is over.
         Duration over = ofMinutes(70);
         new Scenario(Overlay.line(2), "Two nodes are cut apart for " + over.toMinutes() + " minutes.").with(cut(over, 0, 1, 2))
                 .tell(BEGIN, 0, 0, FEW).tell(ofMinutes(30), 0, FEW, FEW + 1).run(trial, over.multipliedBy(2).plus(MINUTE))
-                .isComplete(MISSING);
+                .isComplete("large-or-long-run", MISSING);
         // The neighbours come back in groups, so that one's acknowledgement cannot stand in for another's.
         var star = new Scenario(Overlay.star(SOME), "n0 is cut off from its " + (SOME - 1) + " neighbours, which come back in groups.");
         List<Integer> bounds = List.of(1, 10, 32, 64, 128, SOME);
         for (int i = 1; i < bounds.size(); i++) star.with(cut(ofSeconds(2L * i), 0, bounds.get(i - 1), bounds.get(i)));
-        star.tell(BEGIN, 0, 0, 1).run(trial, ofSeconds(40)).isComplete(MISSING);
+        star.tell(BEGIN, 0, 0, 1).run(trial, ofSeconds(40)).isComplete("large-or-long-run", MISSING);
     }
 
     static void repairsABacklog(Trial<Node<?>> trial) {
         Duration over = BEGIN.plusSeconds(12);
         new Scenario(Overlay.line(2), "Two nodes are cut apart from 1 s to 13 s, and n0 gets " + MANY + " values meanwhile.")
                 .with(cut(over, 0, 1, 2)).tell(BEGIN, 0, 0, MANY).run(trial, over.plusSeconds(5))
-                .isComplete("With many values, the repair takes too long.");
+                .isComplete("with-many-values-repair", "With many values, the repair takes too long.");
     }
 
     static void sendsRepeatedValuesOnce(Trial<Node<?>> trial) {
@@ -103,7 +104,8 @@ final class Extremes {
         for (Event e : gossip(sent)) {
             for (Object value : Outage.carried(e)) {
                 if (crossed.add(List.of(e.from(), e.to(), value))) continue;
-                var found = broken("In a long run, too much is sent.", run.story() + " At " + Times.text(e.time()) + " " + e.from()
+                var found = broken("long-run-too-much-sent", "In a long run, too much is sent.",
+                        run.story() + " At " + Times.text(e.time()) + " " + e.from()
                         + " sends value " + value + " to " + e.to() + " for the second time.").expected("once", "twice");
                 throw new TrafficStory(run.trace()).repeated(found, e, value.toString());
             }
@@ -123,7 +125,8 @@ final class Extremes {
                 .with(new Fault.Crash(BEGIN, null, 1)).tell(ofSeconds(2), 0, 0, 2 * SOME).run(trial, MINUTE);
         List<Event> sent = run.sent(MINUTE.dividedBy(2), MINUTE).stream().filter(e -> e.to().index() == 1).toList();
         if (sent.size() <= most) return;
-        var found = broken("With many values, a dead neighbour is flooded.", run.story() + " From 30 s to 60 s n0 sends n1 " + sent.size()
+        var found = broken("with-many-values-dead", "With many values, a dead neighbour is flooded.",
+                run.story() + " From 30 s to 60 s n0 sends n1 " + sent.size()
                 + " messages.").expected("at most " + most, sent.size());
         throw new TrafficStory(run.trace()).overLimit(found, sent, most);
     }

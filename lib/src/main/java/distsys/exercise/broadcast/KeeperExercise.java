@@ -106,7 +106,8 @@ public final class KeeperExercise implements Exercise {
             nothingGone(run);
             Event waits = run.unanswered();
             if (waits == null) return;
-            var found = broken("A request is not answered.", waits.node() + " sent " + waits.payload() + " at " + Times.text(waits.time())
+            var found = broken("request-not-answered", "A request is not answered.",
+                    waits.node() + " sent " + waits.payload() + " at " + Times.text(waits.time())
                     + " and gets no response with that number, although no message is lost.")
                     .expected("a response with its number", "none");
             throw new KeeperStory(run.trace()).unanswered(found, waits);
@@ -114,7 +115,8 @@ public final class KeeperExercise implements Exercise {
     }
 
     private static distsys.judge.grade.Violation missing(Keeping run, Answered a, int value, Event safe) {
-        var found = broken("A value is gone.", value + " was acknowledged to " + safe.node() + " at " + Times.text(safe.time())
+        var found = broken("value-gone", "A value is gone.",
+                value + " was acknowledged to " + safe.node() + " at " + Times.text(safe.time())
                 + ". A later read returns " + a.values() + " (at " + Times.text(a.heard().time()) + ").")
                 .expected(value + " among the values", a.values());
         return new KeeperStory(run.trace()).gone(found, value, run.sending(a));
@@ -139,7 +141,7 @@ public final class KeeperExercise implements Exercise {
                 boolean arrived = said.equals(a.text());
                 if (arrived && said.equals(a.later())) continue;
                 String changed = arrived ? a.later() : a.text();
-                var found = broken("A response has changed.", "Your node still writes to a list that it has sent. At "
+                var found = broken("response-changed", "A response has changed.", "Your node still writes to a list that it has sent. At "
                         + Times.text(sent.time()) + " it sends " + said + "; "
                         + (arrived ? "at the end of the run " + a.heard().node() + " holds "
                         : "at " + Times.text(a.heard().time()) + " " + a.heard().node() + " gets ") + changed + ".")
@@ -199,7 +201,7 @@ public final class KeeperExercise implements Exercise {
             var seen = new HashSet<Integer>();
             for (int value : a.values()) {
                 if (seen.add(value)) continue;
-                var found = broken("A value is there twice.", "At " + Times.text(a.heard().time()) + " " + a.heard().node()
+                var found = broken("value-twice", "A value is there twice.", "At " + Times.text(a.heard().time()) + " " + a.heard().node()
                         + " gets the response " + a.values() + ", which contains " + value + " twice.")
                         .expected("each value once", value + " twice");
                 throw new KeeperStory(run.trace()).twice(found, value, run.sending(a));
@@ -212,7 +214,8 @@ public final class KeeperExercise implements Exercise {
             Set<Integer> sent = run.sentBefore(a.heard().seq());
             for (int value : a.values()) {
                 if (sent.contains(value)) continue;
-                var found = broken("A read returns a value that no client has sent.", "At " + Times.text(a.heard().time()) + " "
+                var found = broken("read-returns-value", "A read returns a value that no client has sent.",
+                        "At " + Times.text(a.heard().time()) + " "
                         + a.heard().node() + " gets the response " + a.values() + "; no client has sent " + value + ".")
                         .expected("values that were sent", value);
                 throw new KeeperStory(run.trace()).madeUp(found, value, run.sending(a));

@@ -44,7 +44,7 @@ final class KeeperStages {
         // Missing responses are left to the other checks.
         if (read == null || Events.of(run.trace()).before(read).sent("BroadcastOk").count() == 0) return;
         if (Events.values(read).contains(String.valueOf(VALUE))) return;
-        var found = broken("A value is gone.", VALUE + " was acknowledged, but a read after the restart does not return it.")
+        var found = broken("value-gone", "A value is gone.", VALUE + " was acknowledged, but a read after the restart does not return it.")
                 .expected(VALUE + " among the values", Events.values(read).toString());
         throw new KeeperStory(run.trace()).gone(found, VALUE, read);
     }

@@ -231,18 +231,19 @@ final class Marathon {
             var once = new HashSet<Integer>();
             for (int value : read) {
                 if (!once.add(value)) {
-                    failRead(violation("In a long run, a value is there twice.", "A read contains " + value + " twice.")
+                    failRead(violation("long-run-value-twice", "In a long run, a value is there twice.",
+                            "A read contains " + value + " twice.")
                             .expected("each value once", value + " twice"), value, KeeperStory::twice);
                 }
                 if (!sent.contains(value)) {
-                    failRead(violation("In a long run, a value is made up.", "No client has sent " + value + ".")
+                    failRead(violation("long-run-value-made-up", "In a long run, a value is made up.", "No client has sent " + value + ".")
                             .expected("values that were sent", value), value, KeeperStory::madeUp);
                 }
             }
             for (int value : safe) {
                 if (once.contains(value)) continue;
                 String others = read.isEmpty() ? "nothing" : Plural.of(read.size(), "other value");
-                failRead(violation("In a long run, a value is gone.", "The acknowledged value " + value
+                failRead(violation("long-run-value-gone", "In a long run, a value is gone.", "The acknowledged value " + value
                         + " is missing from a read, which returns " + others + ".")
                         .expected(value + " among the values", others), value, KeeperStory::gone);
             }
@@ -250,7 +251,7 @@ final class Marathon {
 
         private void failRequest(Request request) {
             String text = Canon.text(request);
-            Violation found = violation("In a long run, a request is not answered.",
+            Violation found = violation("long-run-request-not-answered", "In a long run, a request is not answered.",
                     text + " gets no response, although your node is running and no message is lost.")
                     .expected("a response with its number", "none");
             wrong = trace -> {
@@ -268,8 +269,8 @@ final class Marathon {
             };
         }
 
-        private Violation violation(String headline, String detail) {
-            return broken(headline, "By " + Times.text(now().toNanos()) + ", your node has acknowledged "
+        private Violation violation(String id, String headline, String detail) {
+            return broken(id, headline, "By " + Times.text(now().toNanos()) + ", your node has acknowledged "
                     + Plural.of(safe.size(), "value") + " in a run with crashes. " + detail);
         }
     }

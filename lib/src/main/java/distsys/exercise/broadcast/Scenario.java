@@ -77,25 +77,26 @@ final class Scenario {
     }
 
     /** Fails unless every value was acknowledged and is everywhere. A node whose timers use up the run's events cannot be asked. */
-    void isComplete(String headline) {
+    void isComplete(String id, String headline) {
         if (outcome.ending() == Outcome.Ending.BUDGET) return;
         var client = (Client) outcome.nodes().getLast();
         if (!client.open.isEmpty()) {
             int value = client.open.get(Collections.min(client.open.keySet()));
-            var found = broken("A client gets no answer.", story + " No node answers the Broadcast of " + value + ".");
+            var found = broken("client-gets-no-answer", "A client gets no answer.",
+                    story + " No node answers the Broadcast of " + value + ".");
             throw new MissingStory(trace()).unansweredBroadcast(found.expected("BroadcastOk", "nothing"), value);
         }
         for (NodeId node : outcome.trace().nodes().subList(0, overlay.size())) {
             Set<Integer> had = client.had.get(node);
             if (had == null) {
-                var found = broken("A client gets no answer.", story + " " + node + " does not answer Read.");
+                var found = broken("client-gets-no-answer", "A client gets no answer.", story + " " + node + " does not answer Read.");
                 throw new MissingStory(trace()).unansweredRead(found.expected("ReadOk", "nothing"), node);
             }
             for (Batch batch : batches) {
                 for (int i = batch.from(); i < batch.to(); i++) {
                     int value = Values.nth(i);
                     if (had.contains(value)) continue;
-                    var found = broken(headline,
+                    var found = broken(id, headline,
                             story + " A client sent " + value + " to n" + batch.node() + " at " + Times.text(batch.at())
                             + ". At " + Times.text(asked) + " " + node + " lacks it: it has " + Plural.of(had.size(), "value") + ".")
                             .expected(value + " on every node", value + " missing on " + node);
@@ -121,7 +122,7 @@ final class Scenario {
     void none(List<Event> sent) {
         if (sent.isEmpty()) return;
         Event first = sent.getFirst();
-        var found = broken("In a long run, it never ends.",
+        var found = broken("long-run-never-ends", "In a long run, it never ends.",
                 story + " At " + Times.text(first.time()) + " " + first.from() + " still sends a "
                 + first.type() + " to " + first.to() + ".").expected("silence", Plural.of(sent.size(), "message"));
         throw new TrafficStory(trace()).late(found, first);

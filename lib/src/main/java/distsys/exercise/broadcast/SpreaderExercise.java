@@ -117,7 +117,7 @@ public final class SpreaderExercise implements Exercise {
             for (int value = 1; value <= run.values(); value++) {
                 List<Integer> had = run.had(node);
                 if (had != null && had.contains(value)) continue;
-                var found = broken("A value is not everywhere.",
+                var found = broken("value-not-everywhere", "A value is not everywhere.",
                         "In a cluster of " + Plural.of(run.nodes().size(), "node") + ", a client sent "
                         + "value " + value + " to " + run.told(value) + ". At " + Times.text(run.asked()) + " " + node
                         + (had == null ? " does not answer a read." : " lacks it: it has " + had.size() + " of "
@@ -149,7 +149,7 @@ public final class SpreaderExercise implements Exercise {
                 return;
             }
             Trace trace = run.trace();
-            var found = broken("A broadcast storm.",
+            var found = broken("broadcast-storm", "A broadcast storm.",
                     String.format(Locale.ROOT, "After %,d events, at %s, the %d nodes are still sending each other values that all of them "
                     + "have. This is how it begins.", trace.total(), Times.text(trace.end()), trial.size()))
                     .expected("silence after the last value has reached every node", "messages without end");
@@ -162,9 +162,9 @@ public final class SpreaderExercise implements Exercise {
         if (noise == null && !run.isStorm()) return;
         String cluster = "A cluster of " + Plural.of(run.nodes().size(), "node") + " got its last value in the first second, and ";
         var endless = (noise == null
-                ? broken("A broadcast storm.", cluster + String.format(Locale.ROOT,
+                ? broken("broadcast-storm", "A broadcast storm.", cluster + String.format(Locale.ROOT,
                 "after %,d events its nodes are still sending messages. This is how it begins.", run.trace().total()))
-                : broken("It never ends.", cluster + "at " + Times.text(noise.time()) + " " + noise.from() + " still sends "
+                : broken("never-ends", "It never ends.", cluster + "at " + Times.text(noise.time()) + " " + noise.from() + " still sends "
                 + noise.payload() + " to " + noise.to() + "."))
                 .expected("silence after the last value has reached every node", "messages without end");
         var story = new TrafficStory(run.trace());
@@ -208,7 +208,7 @@ public final class SpreaderExercise implements Exercise {
 
     private static void within(Trials<?> trials, Spreading run, double messages, int median, int slowest) {
         if (run.isEndless()) {
-            var found = broken("A broadcast storm.", String.format(Locale.ROOT,
+            var found = broken("broadcast-storm", "A broadcast storm.", String.format(Locale.ROOT,
                     "After %,d events the 25 nodes are still sending messages.", run.trace().total()));
             throw new TrafficStory(run.trace()).storm(found.expected("silence after the last value", "a run without end"));
         }
@@ -218,14 +218,17 @@ public final class SpreaderExercise implements Exercise {
         }
         var story = new TargetStory(run.trace());
         if (!(run.messagesPerRequest() < messages)) {
-            throw story.costly(tooMuch("Too many messages.", "messages per request", run.messagesPerRequest(), messages, run));
+            throw story.costly(tooMuch("too-many-messages", "Too many messages.",
+                    "messages per request", run.messagesPerRequest(), messages, run));
         }
         if (!(run.medianMillis() < median)) {
-            var found = tooMuch("Too slow in the median.", "ms until half of the values are everywhere", run.medianMillis(), median, run);
+            var found = tooMuch("too-slow-median", "Too slow in the median.",
+                    "ms until half of the values are everywhere", run.medianMillis(), median, run);
             throw story.slow(found, Duration.ofMillis(median));
         }
         if (!(run.slowestMillis() < slowest)) {
-            var found = tooMuch("Too slow at worst.", "ms until the slowest value is everywhere", run.slowestMillis(), slowest, run);
+            var found = tooMuch("too-slow-worst", "Too slow at worst.",
+                    "ms until the slowest value is everywhere", run.slowestMillis(), slowest, run);
             throw story.slow(found, Duration.ofMillis(slowest));
         }
         trials.note(String.format(Locale.ROOT, "Last run: %.2f messages per request, median %.0f ms, slowest %.0f ms.",
@@ -233,12 +236,12 @@ public final class SpreaderExercise implements Exercise {
     }
 
     private static Violation incomplete(Spreading run, String addition) {
-        var found = broken("A value is not everywhere.", capital(run.found().why()) + "." + addition);
+        var found = broken("value-not-everywhere", "A value is not everywhere.", capital(run.found().why()) + "." + addition);
         return new MissingStory(run.trace()).lacksAny(found.expected("every value on every node", "an incomplete broadcast"));
     }
 
-    private static Violation tooMuch(String headline, String what, double is, double below, Spreading run) {
-        return broken(headline,
+    private static Violation tooMuch(String id, String headline, String what, double is, double below, Spreading run) {
+        return broken(id, headline,
                 String.format(Locale.ROOT, "25 nodes, 100 ms per hop: %.2f messages per request; a value is everywhere after %.0f ms "
                 + "(median) or %.0f ms (slowest).",
                 run.messagesPerRequest(), run.medianMillis(), run.slowestMillis()))

@@ -69,7 +69,8 @@ final class SpreaderStages {
             Interview run = spread(trial, BURST);
             List<Event> sent = run.sent(Duration.ZERO);
             if (sent.size() <= MESSAGES) return;
-            var found = broken("Too few values share a message.", "The nodes sent each other " + sent.size() + " messages for " + BURST
+            var found = broken("too-few-values-share-message", "Too few values share a message.",
+                    "The nodes sent each other " + sent.size() + " messages for " + BURST
                     + " values.").expected("at most " + MESSAGES + " messages", sent.size() + " messages");
             throw new TrafficStory(run.trace()).overLimit(found, sent, MESSAGES);
         });
@@ -88,7 +89,8 @@ final class SpreaderStages {
         Settings settings = trial.settings().withLatency(Distribution.constant(HOP)).withUntil(READ.plusSeconds(1)).withEvents(EVENTS);
         var run = new Interview(trial, NODES, settings, script);
         if (run.isEndless()) {
-            var found = broken("The nodes never rest.", "They keep sending messages or setting timers. This is how the run begins.");
+            var found = broken("nodes-never-rest", "The nodes never rest.",
+                    "They keep sending messages or setting timers. This is how the run begins.");
             throw new TrafficStory(run.trace()).storm(found.expected("silence after the last value", "a run without end"));
         }
         for (int i = 0; i < NODES; i++) {
@@ -101,7 +103,8 @@ final class SpreaderStages {
         for (Interview.Answer answer : run.answers()) {
             if (answer.from().equals(node) && answer.said() instanceof ReadOk read && read.messages().contains(value)) return;
         }
-        var found = broken("A value is not everywhere.", "A client gave " + value + " to n0, but a read at " + node + " after "
+        var found = broken("value-not-everywhere", "A value is not everywhere.",
+                "A client gave " + value + " to n0, but a read at " + node + " after "
                 + Times.text(READ.toNanos()) + " does not return it.")
                 .expected(value + " on every node", value + " missing on " + node);
         throw new MissingStory(run.trace()).lacks(found, node, value);

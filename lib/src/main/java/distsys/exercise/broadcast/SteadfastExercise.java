@@ -110,13 +110,13 @@ public final class SteadfastExercise implements Exercise {
             if (run.lost("Gossip")) trial.saw("a lost value");
             if (run.lost("GossipOk")) trial.saw("a lost acknowledgement");
             answered(run);
-            complete(run, "A value is lost.");
+            complete(run, "value-lost", "A value is lost.");
             // This run hardly depends on the seed, and is long for nodes that send digests: a few of them are enough.
             if (trial.size() > 2 || trial.length() > 2) return;
             var minutes = Outage.of(trial, World.CUT_FOR_MINUTES);
             if (minutes.isEndless()) return;                                                 // then no node could be asked
             answered(minutes);
-            complete(minutes, "A value is lost.");
+            complete(minutes, "value-lost", "A value is lost.");
         });
     }
 
@@ -180,14 +180,16 @@ public final class SteadfastExercise implements Exercise {
             // A digest can cross a value that is on its way, which is then sent again: with digests only the total counts.
             if (digests == 0) onceEach(run, gossip);
             if (carried > most) {
-                var found = broken("Too much is sent.", "Nothing was lost, and with " + Plural.of(run.values(), "value") + " and "
+                var found = broken("too-much-sent", "Too much is sent.",
+                        "Nothing was lost, and with " + Plural.of(run.values(), "value") + " and "
                         + Plural.of(run.overlay().links(), "link") + " the nodes sent a value " + carried + " times.")
                         .expected("at most " + most, carried);
                 throw new TrafficStory(run.trace()).storm(found);
             }
             int acknowledged = run.sent("GossipOk", Duration.ZERO).size();
             if (acknowledged > gossip.size()) {
-                var found = broken("Too many acknowledgements.", gossip.size() + " messages were answered with " + acknowledged + ".")
+                var found = broken("too-many-acknowledgements", "Too many acknowledgements.",
+                        gossip.size() + " messages were answered with " + acknowledged + ".")
                         .expected("at most " + gossip.size(), acknowledged);
                 throw new TrafficStory(run.trace()).acknowledgements(found);
             }
@@ -195,7 +197,7 @@ public final class SteadfastExercise implements Exercise {
                     + Plural.of(acknowledged, "acknowledgement") + " and " + Plural.of(digests, "digest") + ".");
             long allowed = DIGESTS * run.nodes().size() * (1 + run.trace().end() / 1_000_000_000);
             if (digests > allowed) {
-                var found = broken("Too many digests.", run.nodes().size() + " nodes sent " + digests + " digests in "
+                var found = broken("too-many-digests", "Too many digests.", run.nodes().size() + " nodes sent " + digests + " digests in "
                         + Times.text(run.trace().end()) + ".")
                         .expected("at most " + allowed, digests);
                 throw new TrafficStory(run.trace()).digests(found, run.sent("Digest", Duration.ZERO));
@@ -223,7 +225,7 @@ public final class SteadfastExercise implements Exercise {
             var late = run.sent("Gossip", Outage.WHOLE.plusSeconds(10));
             if (late.isEmpty()) return;
             Event first = late.getFirst();
-            var found = broken("It never ends.", "Nothing is lost after " + Times.text(Outage.WHOLE.toNanos()) + ", and at "
+            var found = broken("never-ends", "It never ends.", "Nothing is lost after " + Times.text(Outage.WHOLE.toNanos()) + ", and at "
                     + Times.text(first.time()) + " " + first.from() + " still sends a value to " + first.to() + ".")
                     .expected("silence", Plural.of(late.size(), "message"));
             throw new TrafficStory(run.trace()).late(found, first);
@@ -253,7 +255,8 @@ public final class SteadfastExercise implements Exercise {
             sent.accept(run.sentTo(run.gone(), LAST).values().stream().mapToInt(List::size).max().orElse(0));
             run.sentTo(run.gone(), LAST).forEach((sender, messages) -> {
                 if (messages.size() <= IN_VAIN) return;
-                var found = broken("A dead neighbour is flooded.", run.gone() + " has been gone since " + Times.text(Outage.GOES.toNanos())
+                var found = broken("dead-neighbour-flooded", "A dead neighbour is flooded.",
+                        run.gone() + " has been gone since " + Times.text(Outage.GOES.toNanos())
                         + "; from " + Times.text(LAST.toNanos()) + " to " + Times.text(Outage.END.toNanos()) + " "
                         + sender + " sends it " + messages.size() + " messages.").expected("at most " + IN_VAIN, messages.size());
                 throw new TrafficStory(run.trace()).overLimit(found, messages, IN_VAIN);
@@ -269,7 +272,7 @@ public final class SteadfastExercise implements Exercise {
         for (Event e : gossip) {
             for (Object value : Outage.carried(e)) {
                 if (crossed.add(List.of(e.from(), e.to(), value.toString()))) continue;
-                var found = broken("Too much is sent.",
+                var found = broken("too-much-sent", "Too much is sent.",
                         "Nothing was lost, and at " + Times.text(e.time()) + " " + e.from() + " sends value "
                         + value + " to " + e.to() + " for the second time.").expected("once", "twice");
                 throw new TrafficStory(run.trace()).repeated(found, e, value.toString());
@@ -298,13 +301,13 @@ public final class SteadfastExercise implements Exercise {
 
     private static void repaired(Outage run) {
         answered(run);
-        complete(run, "The repair takes too long.");
+        complete(run, "repair-takes-too-long", "The repair takes too long.");
     }
 
     private static void answered(Outage run) {
         int value = run.unanswered();
         if (value != 0) {
-            var found = broken("A client gets no answer.",
+            var found = broken("client-gets-no-answer", "A client gets no answer.",
                     "Value " + value + " was sent again and again, and no node answered BroadcastOk.")
                     .expected("an answer to each Broadcast", "none to " + value);
             throw new MissingStory(run.trace()).unansweredBroadcast(found, value);
@@ -312,16 +315,17 @@ public final class SteadfastExercise implements Exercise {
     }
 
     /** Every value is in what every node says it has. */
-    private static void complete(Outage run, String headline) {
+    private static void complete(Outage run, String id, String headline) {
         for (NodeId node : run.running()) {
             List<Integer> had = run.had(node);
             if (had == null) {
-                var found = broken("A client gets no answer.", node + " did not answer Read.").expected("ReadOk", "nothing");
+                var found = broken("client-gets-no-answer", "A client gets no answer.",
+                        node + " did not answer Read.").expected("ReadOk", "nothing");
                 throw new MissingStory(run.trace()).unansweredRead(found, node);
             }
             for (int value = 1; value <= run.values(); value++) {
                 if (had.contains(value)) continue;
-                var found = broken(headline, "Value " + value + " was acknowledged at " + Times.text(run.safe(value).toNanos())
+                var found = broken(id, headline, "Value " + value + " was acknowledged at " + Times.text(run.safe(value).toNanos())
                         + ", and the last outage was over at " + Times.text(run.whole().toNanos()) + ". At "
                         + Times.text(run.asked().toNanos()) + " " + node + (had.isEmpty() ? " has no value." : " has only " + had + "."))
                         .expected(value + " among its values", had);

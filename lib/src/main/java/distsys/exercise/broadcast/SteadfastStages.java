@@ -63,7 +63,8 @@ final class SteadfastStages {
             Interview run = run(trial, 2, losing(1, 0), List.of(CUT), SILENT.plusSeconds(5));
             Event late = new Events(run.sent(SILENT)).sent("Gossip").first();
             if (late == null) return;
-            var found = broken("The retries never stop.", "Nothing is lost after " + Times.text(HEALED.toNanos()) + ", but at "
+            var found = broken("retries-never-stop", "The retries never stop.",
+                    "Nothing is lost after " + Times.text(HEALED.toNanos()) + ", but at "
                     + Times.text(late.time()) + " " + late.from() + " still sends a Gossip to " + late.to() + ".");
             throw new TrafficStory(run.trace()).late(found.expected("silence", late.payload()), late);
         });
@@ -106,10 +107,12 @@ final class SteadfastStages {
             if (answer.from().equals(node) && answer.said() instanceof ReadOk read && read.messages().contains(VALUE)) return;
         }
         if (run.isEndless()) {
-            var found = broken("The nodes never rest.", "They keep sending messages or setting timers. This is how the run begins.");
+            var found = broken("nodes-never-rest", "The nodes never rest.",
+                    "They keep sending messages or setting timers. This is how the run begins.");
             throw new TrafficStory(run.trace()).storm(found.expected("a wait between retries", "a run without end"));
         }
-        var found = broken("A value is not everywhere.", "A client gave " + VALUE + " to n0 during an outage that ended at "
+        var found = broken("value-not-everywhere", "A value is not everywhere.",
+                "A client gave " + VALUE + " to n0 during an outage that ended at "
                 + Times.text(HEALED.toNanos()) + ". At " + Times.text(deadline.toNanos()) + ", " + node + " still lacks it.")
                 .expected(VALUE + " on every node", VALUE + " missing on " + node);
         throw new MissingStory(run.trace()).late(found, node, VALUE, HEALED);

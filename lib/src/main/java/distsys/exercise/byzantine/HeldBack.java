@@ -95,7 +95,8 @@ final class HeldBack {
                     hear(traitors + 1, signer, round, forged(!attack, traitors + 1), heard);
                 }
                 if (signer.attacks() == attack) continue;
-                throw broken("A loyal lieutenant does not obey.", "The commander is loyal, and seal.traitors() is " + traitors + ".\n"
+                throw broken("loyal-lieutenant-not-obey", "A loyal lieutenant does not obey.",
+                        "The commander is loyal, and seal.traitors() is " + traitors + ".\n"
                         + listed(heard)).expected(OralExercise.word(attack), OralExercise.word(!attack));
             }
         }
@@ -115,7 +116,7 @@ final class HeldBack {
             for (boolean attack : new boolean[] {true, false, true, false}) {
                 hear(traitors, signer, round, order(attack, round, round), heard);
                 if (signet.sent().stream().map(SignedOrder::attack).distinct().count() == signet.sent().size()) continue;
-                throw broken("An order was passed on twice.", told(traitors, heard))
+                throw broken("order-passed-twice", "An order was passed on twice.", told(traitors, heard))
                         .expected("each order at most once", signet.sent());
             }
         }
@@ -158,7 +159,8 @@ final class HeldBack {
             trial.illustrate(() -> picture(heard, one));
             return;
         }
-        throw broken("Loyal lieutenants do not do the same.", told(traitors, heard)).expected("all loyal lieutenants do the same",
+        throw broken("loyal-lieutenants-not-same", "Loyal lieutenants do not do the same.",
+                told(traitors, heard)).expected("all loyal lieutenants do the same",
                 traitors + ": " + OralExercise.word(one) + ", " + (traitors + 1) + ": " + OralExercise.word(other));
     }
 

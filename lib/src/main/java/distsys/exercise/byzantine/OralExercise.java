@@ -112,7 +112,7 @@ public final class OralExercise implements Exercise {
                 });
                 return new Story(generals, most, who, order, outcome, lies);
             } catch (Flooded flooded) {
-                throw broken(TOO_MANY, generals + " generals have written " + flooded.getMessage() + ".");
+                throw broken("too-many-letters", TOO_MANY, generals + " generals have written " + flooded.getMessage() + ".");
             }
         });
     }
@@ -151,7 +151,8 @@ public final class OralExercise implements Exercise {
 
     private static void obeyed(Story story) {
         if (!story.outcome().attacks().containsValue(!story.order())) return;
-        throw wrong("A loyal lieutenant does not obey.", story).expected("all loyal lieutenants: " + word(story.order()), told(story));
+        throw wrong("loyal-lieutenant-not-obey", "A loyal lieutenant does not obey.",
+                story).expected("all loyal lieutenants: " + word(story.order()), told(story));
     }
 
     private static Story scripted(Trial<Lieutenant> trial, int generals, int most, Set<Integer> who, boolean order, Traitor traitor) {
@@ -164,7 +165,7 @@ public final class OralExercise implements Exercise {
             });
             return new Story(generals, most, new TreeSet<>(who), order, outcome, lies);
         } catch (Flooded flooded) {
-            throw broken(TOO_MANY, generals + " generals have written " + flooded.getMessage() + ".");
+            throw broken("too-many-letters", TOO_MANY, generals + " generals have written " + flooded.getMessage() + ".");
         }
     }
 
@@ -203,7 +204,8 @@ public final class OralExercise implements Exercise {
 
     private static void united(Story story) {
         if (story.outcome().isUnited()) return;
-        throw wrong("Loyal lieutenants do not do the same.", story).expected("all loyal lieutenants do the same", told(story));
+        throw wrong("loyal-lieutenants-not-same", "Loyal lieutenants do not do the same.",
+                story).expected("all loyal lieutenants do the same", told(story));
     }
 
     /** Random lies seldom make a vote so close that a single letter decides it, least of all among many generals. */
@@ -229,7 +231,7 @@ public final class OralExercise implements Exercise {
 
     private static void retreats(Story tie) {
         if (!tie.outcome().attacks().containsValue(true)) return;
-        throw wrong("A tie means retreat.", tie).expected("all loyal lieutenants: retreat", told(tie));
+        throw wrong("tie-means-retreat", "A tie means retreat.", tie).expected("all loyal lieutenants: retreat", told(tie));
     }
 
     /** Five generals: the commander writes "attack" to two lieutenants and "retreat" to two, and each of them passes on what he heard. */
@@ -272,15 +274,16 @@ public final class OralExercise implements Exercise {
             needed += round;
         }
         if (story.outcome().letters() <= needed) return;
-        throw broken(TOO_MANY, "There are " + story.generals() + " generals, and post.traitors() is " + story.most() + ".")
+        throw broken("too-many-letters", TOO_MANY,
+                "There are " + story.generals() + " generals, and post.traitors() is " + story.most() + ".")
                 .expected("at most " + Plural.of(needed, "letter"), Plural.number(story.outcome().letters()));
     }
 
-    private static Violation wrong(String headline, Story story) {
+    private static Violation wrong(String id, String headline, Story story) {
         var told = new StringBuilder("There are " + story.generals() + " generals. " + who(story.traitors(), story.order()));
         story.lies().stream().limit(8).forEach(lie -> told.append('\n').append(lie));
         if (story.lies().size() > 8) told.append("\n… and ").append(story.lies().size() - 8).append(" more lies");
-        return broken(headline, told.toString());
+        return broken(id, headline, told.toString());
     }
 
     /** Who the traitors are, and what the commander does. */

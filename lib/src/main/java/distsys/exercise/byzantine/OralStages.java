@@ -110,7 +110,7 @@ final class OralStages {
             desk.sent.clear();
             answer.heard(letter);
             if (!desk.sent.stream().sorted().toList().equals(due)) {
-                throw broken("A lieutenant does not send the right letters.",
+                throw broken("lieutenant-not-send-right-letters", "A lieutenant does not send the right letters.",
                         setting + " General " + desk.me + " hears " + letter + ".")
                         .expected(listed(due), listed(desk.sent));
             }
@@ -139,7 +139,7 @@ final class OralStages {
             inbox.forEach(answer::heard);
             boolean attacks = answer.attacks();
             if (attacks != loyal.get(me).attacks()) {
-                throw broken("A lieutenant miscounts the votes.",
+                throw broken("lieutenant-miscounts-votes", "A lieutenant miscounts the votes.",
                         who + " General " + me + " has these letters:" + branches(inbox))
                         .expected(word(!attacks), word(attacks));
             }

@@ -91,7 +91,7 @@ public final class SignedExercise implements Exercise {
         trials.andOnce(HeldBack::obey).each(trial -> {
             Story story = of(trial, true);
             if (!story.outcome().attacks().containsValue(!story.order())) return;
-            throw broken("A loyal lieutenant does not obey.", who(story))
+            throw broken("loyal-lieutenant-not-obey", "A loyal lieutenant does not obey.", who(story))
                     .expected("all loyal lieutenants: " + OralExercise.word(story.order()), told(story));
         });
     }
@@ -119,7 +119,7 @@ public final class SignedExercise implements Exercise {
             Story story = of(trial, false);
             if (story.outcome().attacks().size() > 1) trial.saw("two who are loyal, and a traitor who commands");
             if (!story.outcome().isUnited()) {
-                throw broken("Loyal lieutenants do not do the same.", who(story))
+                throw broken("loyal-lieutenants-not-same", "Loyal lieutenants do not do the same.", who(story))
                         .expected("all loyal lieutenants do the same", told(story));
             }
             Outcome allLoyal = SignedCouncil.hold(3, 1, List.of(), true, trial::make, trial.draws(3), _ -> { });
@@ -145,7 +145,8 @@ public final class SignedExercise implements Exercise {
             if (letters > lieutenants) trial.acted();
             trials.note("Last run: " + Plural.of(letters, "letter") + " among " + trial.size() + " generals (limit " + needed + ").");
             if (letters <= needed) return;
-            throw broken("There are too many letters.", "None of " + trial.size() + " generals is a traitor. The commander writes to "
+            throw broken("too-many-letters", "There are too many letters.",
+                    "None of " + trial.size() + " generals is a traitor. The commander writes to "
                     + lieutenants + " lieutenants, and each of them to the " + (lieutenants - 1) + " others.")
                     .expected("at most " + Plural.of(needed, "letter"), letters);
         });

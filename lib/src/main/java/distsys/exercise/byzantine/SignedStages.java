@@ -43,7 +43,7 @@ final class SignedStages {
                 orders.forEach(order -> signer.heard(1, order));
                 String heard = String.join("; ", orders.stream().map(SignedOrder::toString).toList());
                 if (signer.attacks() != attack) {
-                    throw broken("A loyal lieutenant does not obey.", "He hears: " + heard + ".")
+                    throw broken("loyal-lieutenant-not-obey", "A loyal lieutenant does not obey.", "He hears: " + heard + ".")
                             .expected(word(attack), word(!attack));
                 }
                 grid = grid.row(word(attack), List.of(Cell.wide(heard), Cell.kept(word(attack), "")));

@@ -57,7 +57,7 @@ public final class CacheExercise implements Exercise {
             Extremes.routes(trial);
         }).each(trial -> {
             var run = Filled.of(trial, World.CALM);
-            for (Look l : run.looks(Stage.PUT)) if (!l.isRight()) throw run.wrong(l.found() == null ? NOTHING : WRONG, l);
+            for (Look l : run.looks(Stage.PUT)) if (!l.isRight()) throw run.wrong("wrong-answer", l.found() == null ? NOTHING : WRONG, l);
         });
     }
 
@@ -86,18 +86,21 @@ public final class CacheExercise implements Exercise {
             long found = looks.stream().filter(l -> l.found() != null).count();
             long most = (long) Filled.ROOM * run.size();
             if (found > most) {
-                throw broken("The cache holds too much.", "A client put " + looks.size() + " keys, and the " + run.size()
+                throw broken("cache-holds-too-much", "The cache holds too much.",
+                        "A client put " + looks.size() + " keys, and the " + run.size()
                         + " members still have " + found + " of them.").expected("at most " + most, found).in(run.trace());
             }
             Look last = looks.getLast();
             if (last.found() == null) {
-                throw broken("The cache is full and takes nothing new.", "The key that was put last, " + last.key() + ", is not there.")
+                throw broken("cache-full-and-takes", "The cache is full and takes nothing new.",
+                        "The key that was put last, " + last.key() + ", is not there.")
                         .expected(last.wanted(), "nothing").upTo(run.trace(), last.heard());
             }
             List<Look> held = run.foundAlone();
             entries.accept(held.size());
             if (held.size() > Filled.ROOM) {
-                throw broken("A member holds too much.", "n" + held.getFirst().node() + " came back after a crash, and a client put many "
+                throw broken("member-holds-too-much", "A member holds too much.",
+                        "n" + held.getFirst().node() + " came back after a crash, and a client put many "
                         + "keys there. Later it was cut off from the others, and still found " + held.size() + " keys.")
                         .expected("at most " + Filled.ROOM, held.size()).upTo(run.trace(), held.getLast().heard());
             }
@@ -122,25 +125,27 @@ public final class CacheExercise implements Exercise {
     void crash(Trials<Node<?>> trials) {
         trials.andOnce(trial -> {
             var run = Filled.of(trial, World.TWO_CRASHES);
-            for (Look l : run.looks(Stage.PUT)) if (!l.isRight()) throw run.wrong(NOTHING, l);
+            for (Look l : run.looks(Stage.PUT)) if (!l.isRight()) throw run.wrong("something-not-found", NOTHING, l);
         }).each(trial -> {
             if (Filled.isLeftOut(trial, World.CRASH)) return;
             var run = Filled.of(trial, World.CRASH);
-            for (Look l : run.looks(Stage.PUT)) if (!l.isRight()) throw run.wrong(NOTHING, l);
+            for (Look l : run.looks(Stage.PUT)) if (!l.isRight()) throw run.wrong("something-not-found", NOTHING, l);
             List<Look> early = run.looks(Stage.KEPT);
             long kept = early.stream().filter(l -> l.found() != null).count();
             if (kept >= Filled.FEW) {
                 for (Look l : early) if (run.hasSurvived(l.key()) && !l.isRight()) throw lost(run, l);
                 return;
             }
-            throw broken("The others have lost their entries.", "A client put " + early.size() + " keys before one of " + run.size()
+            throw broken("others-lost-their-entries", "The others have lost their entries.",
+                    "A client put " + early.size() + " keys before one of " + run.size()
                     + " members crashed. Later it found " + kept + " of them.").expected("what the others held", kept)
                     .upTo(run.trace(), early.getLast().heard());
         });
     }
 
     private static Violation lost(Filled run, Look l) {
-        return broken("An entry of another member is lost.", "Right after a member had crashed, the client still found " + l.key()
+        return broken("entry-another-member-lost", "An entry of another member is lost.",
+                "Right after a member had crashed, the client still found " + l.key()
                 + ", so one of the others held it. Forty seconds later it asked n" + l.node() + " again, and got " + l.got() + ".")
                 .expected(l.wanted(), l.got()).upTo(run.trace(), l.heard());
     }
@@ -164,8 +169,8 @@ public final class CacheExercise implements Exercise {
         trials.andOnce(Extremes::comebacks).each(trial -> {
             if (Filled.isLeftOut(trial, World.CRASH)) return;
             var run = Filled.of(trial, World.CRASH);
-            for (Look l : run.looks(Stage.BACK)) if (!l.isRight()) throw run.wrong(NOTHING, l);
-            for (Look l : run.looks(Stage.NEW)) if (!l.isRight()) throw run.wrong("A new value is lost.", l);
+            for (Look l : run.looks(Stage.BACK)) if (!l.isRight()) throw run.wrong("something-not-found", NOTHING, l);
+            for (Look l : run.looks(Stage.NEW)) if (!l.isRight()) throw run.wrong("new-value-lost", "A new value is lost.", l);
         });
     }
 
@@ -195,7 +200,8 @@ public final class CacheExercise implements Exercise {
             if (run.isFound()) trial.acted();
             one(run);
             // The member that crashed may have held it.
-            for (Look l : run.looks(Stage.NEW)) if (l.found() != null && !l.isRight()) throw run.wrong("An old value is back.", l);
+            for (Look l : run.looks(Stage.NEW)) if (l.found() != null && !l.isRight()) throw run.wrong("old-value-back",
+                    "An old value is back.", l);
         });
     }
 
@@ -203,10 +209,10 @@ public final class CacheExercise implements Exercise {
     private static void one(Filled run) {
         Look first = null;
         for (Look l : run.looks(Stage.BACK)) {
-            if (!l.isRight()) throw run.wrong(l.found() == null ? NOTHING : WRONG, l);
+            if (!l.isRight()) throw run.wrong("wrong-answer", l.found() == null ? NOTHING : WRONG, l);
             if (first == null || !first.key().equals(l.key())) first = l;
             if (l.found().equals(first.found())) continue;
-            throw broken("A key has two values.", "Forty seconds after the partition has healed, a client that asks for "
+            throw broken("key-two-values", "A key has two values.", "Forty seconds after the partition has healed, a client that asks for "
                     + l.key() + " gets " + first.got() + " from n" + first.node() + " and " + l.got() + " from n" + l.node() + ".")
                     .expected("one value", first.got() + " and " + l.got()).upTo(run.trace(), first.heard(), l.heard());
         }

@@ -79,9 +79,9 @@ final class Extremes {
                 return List.of();
             });
             List<Look> found = run.looks(Stage.PUT).stream().filter(l -> l.found() != null).toList();
-            for (Look l : found) if (!l.isRight()) throw run.wrong(CacheExercise.WRONG, l);
+            for (Look l : found) if (!l.isRight()) throw run.wrong("wrong-value-found", CacheExercise.WRONG, l);
             if (found.size() == ROOM) continue;
-            throw broken(found.size() > ROOM ? "A member holds too much." : "Entries are lost although there is room.",
+            throw broken("wrong-size", found.size() > ROOM ? "A member holds too much." : "Entries are lost although there is room.",
                     "A client put " + count + " keys into a cache with a single member, asked for a key that is not there, and put the "
                             + "last key again. Then it found " + found.size() + " keys.").expected(ROOM, found.size()).in(run.trace());
         }
@@ -144,7 +144,8 @@ final class Extremes {
     static void findsAll(Filled run, String story) {
         if (run.isEndless()) return;                                        // a right member may set timers as often as it likes
         for (Look l : run.looks(Stage.PUT)) {
-            if (!l.isRight()) throw run.wrong(l.found() == null ? CacheExercise.NOTHING : CacheExercise.WRONG, story + " ", l);
+            if (!l.isRight()) throw run.wrong("wrong-answer",
+                    l.found() == null ? CacheExercise.NOTHING : CacheExercise.WRONG, story + " ", l);
         }
     }
 }

@@ -358,18 +358,19 @@ final class Filled {
     }
 
     private Violation silent(Question asked) {
-        return broken("A client is not answered.", "At " + Times.text(asked.at().toNanos()) + " it sent " + asked.said() + " to n"
+        return broken("client-not-answered", "A client is not answered.",
+                "At " + Times.text(asked.at().toNanos()) + " it sent " + asked.said() + " to n"
                 + asked.node() + ", and heard no answer with that number.").in(trace());
     }
 
     /** A look that did not find what it should. */
-    Violation wrong(String headline, Look l) {
-        return wrong(headline, "", l);
+    Violation wrong(String id, String headline, Look l) {
+        return wrong(id, headline, "", l);
     }
 
     /** The same, with these words before it. */
-    Violation wrong(String headline, String story, Look l) {
-        return broken(headline, story + "At " + Times.text(l.heard().time()) + " n" + l.node() + " was asked for " + l.key()
+    Violation wrong(String id, String headline, String story, Look l) {
+        return broken(id, headline, story + "At " + Times.text(l.heard().time()) + " n" + l.node() + " was asked for " + l.key()
                 + ". The last value put there was " + l.wanted() + "; the client got " + l.got() + ".")
                 .expected(l.wanted(), l.got()).upTo(trace(), l.heard());
     }

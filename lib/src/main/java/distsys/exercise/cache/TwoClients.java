@@ -47,7 +47,8 @@ final class TwoClients {
         for (int i = SIZE; i < nodes.size(); i++) {
             for (int number = 1; number <= PUTS; number++) {
                 if (((Client) run.nodes().get(i)).acknowledged.contains(number)) continue;
-                throw broken("A client is not answered.", "Two clients each sent n0 a Put with the number " + number + " at the same "
+                throw broken("client-not-answered", "A client is not answered.",
+                        "Two clients each sent n0 a Put with the number " + number + " at the same "
                         + "moment. " + run.trace().nodes().get(i) + " heard no PutOk with that number.").in(run.trace());
             }
         }

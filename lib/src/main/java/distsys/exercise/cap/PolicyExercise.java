@@ -59,7 +59,7 @@ public final class PolicyExercise implements Exercise {
             if (market.cutFromTheStart()) trial.saw("a cut from the start");
             if (market.visits().stale().isEmpty()) return;
             Visit old = market.visits().stale().getFirst();
-            var found = broken("A READ was stale.", old.visitor() + " asked n" + old.desk() + " at " + Times.text(old.at())
+            var found = broken("read-stale", "A READ was stale.", old.visitor() + " asked n" + old.desk() + " at " + Times.text(old.at())
                     + " and was told "
                     + told(old.value()) + ", which had been replaced by then.")
                     .expected("the newest value, or a refusal", told(old.value()));
@@ -89,7 +89,8 @@ public final class PolicyExercise implements Exercise {
                 if (v.op() == Op.WRITE && v.served() && market.duringCut(v) && first[side] == null) first[side] = v;
             }
             if (first[0] == null || first[1] == null) return;
-            var found = broken("Both sides acknowledged a WRITE.", "n" + first[0].desk() + " acknowledged \"" + first[0].value() + "\" at "
+            var found = broken("both-sides-acknowledged-write", "Both sides acknowledged a WRITE.",
+                    "n" + first[0].desk() + " acknowledged \"" + first[0].value() + "\" at "
                     + Times.text(first[0].until()) + ", and n" + first[1].desk()
                     + " acknowledged \"" + first[1].value() + "\" at " + Times.text(first[1].until())
                     + "; all that time a partition separated them.")
@@ -141,7 +142,7 @@ public final class PolicyExercise implements Exercise {
                 if (!isCertain(market, v) || 2 * market.reachable(v) > market.replicas()) continue;
                 trial.saw("a minority that is asked");
                 if (!v.served()) continue;
-                var found = broken("It was served without a majority.", asked(market, v, market.reachable(v)));
+                var found = broken("served-without-majority", "It was served without a majority.", asked(market, v, market.reachable(v)));
                 throw new VisitStory(market).decided(found.expected("refused", "served"), v);
             }
         });
@@ -179,7 +180,7 @@ public final class PolicyExercise implements Exercise {
     }
 
     private static Violation refused(Market market, Visit v, int reachable) {
-        var found = broken(v.end() == End.REFUSED ? "It was refused although it could be served." : "It was not answered.",
+        var found = broken("not-served", v.end() == End.REFUSED ? "It was refused although it could be served." : "It was not answered.",
                 asked(market, v, reachable))
                 .expected("served", v.end().name().toLowerCase(java.util.Locale.ROOT));
         return new VisitStory(market).decided(found, v);

@@ -101,7 +101,7 @@ public final class ChainRepairExercise implements Exercise {
             Event reply = run.replied.get(call.number());
             if (reply == null && !call.writes()) continue;
             if (reply != null && call.writes() && number(reply, "value") != call.number()) {
-                throw broken("A write's reply has the wrong value.", reply.from() + " sent " + reply.payload()
+                throw broken("write-reply-wrong-value", "A write's reply has the wrong value.", reply.from() + " sent " + reply.payload()
                         + ", but that request wrote " + call.number() + "." + run.crashesBy(reply.time())).upTo(run.trace, reply);
             }
             if (!call.writes() && number(reply, "value") != 0) trial.acted();
@@ -112,7 +112,8 @@ public final class ChainRepairExercise implements Exercise {
             if (ruling.verdict() != Verdict.FAIL) return;
             long time = ruling.part().stream().mapToLong(Operation::returnedAt).max().orElseThrow();
             String lines = ruling.part().stream().map(o -> "\n" + ruling.line(o).replace("Process ", "")).collect(Collectors.joining());
-            throw broken("The history of key " + key + " is not linearizable.", "No order of these requests explains the replies."
+            throw broken("not-linearizable",
+                    "The history of key " + key + " is not linearizable.", "No order of these requests explains the replies."
                     + run.crashesBy(time) + lines).upTo(run.trace, run.trace.lastBy(time));
         });
     }
@@ -158,7 +159,8 @@ public final class ChainRepairExercise implements Exercise {
             boolean takesOn = is(e, Kind.SEND, "Update") || is(e, Kind.DELIVER, "Write") && chain.getFirst().equals(e.node())
                     || is(e, Kind.DELIVER, "Read") && chain.getLast().equals(e.node());
             if (!takesOn || run.replied.containsKey(number(e, "request"))) continue;
-            throw broken("A client gets no reply.", e.node() + (e.kind() == Kind.SEND ? " sent " : " received ") + e.payload() + " at "
+            throw broken("client-gets-no-reply", "A client gets no reply.",
+                    e.node() + (e.kind() == Kind.SEND ? " sent " : " received ") + e.payload() + " at "
                     + Times.text(e.time()) + " and never crashed, but no reply to that request reached the client."
                     + run.crashesBy(Long.MAX_VALUE)).in(run.trace, e);
         }
@@ -190,7 +192,8 @@ public final class ChainRepairExercise implements Exercise {
             for (NodeId server : running.subList(1, running.size())) {          // the first may have made its updates itself
                 int missing = got.get(server.index()).nextClearBit(1);
                 if (missing > number(e, "seq")) continue;
-                throw broken("An acknowledgement comes too early.", e.node() + " sent " + e.payload() + " at " + Times.text(e.time())
+                throw broken("acknowledgement-comes-too-early", "An acknowledgement comes too early.",
+                        e.node() + " sent " + e.payload() + " at " + Times.text(e.time())
                         + ", but update " + missing + " had not reached " + server + "." + run.crashesBy(e.time())).upTo(run.trace, e);
             }
         }
@@ -222,14 +225,16 @@ public final class ChainRepairExercise implements Exercise {
             trial.acted();
             furthest.merge(e.node(), e, (before, now) -> number(now, "seq") > number(before, "seq") ? now : before);
             if (number(e, "seq") > acked[e.node().index()]) continue;
-            throw broken("An acknowledged update is sent again.", e.node() + " sent update " + number(e, "seq") + " at "
+            throw broken("acknowledged-update-sent-again", "An acknowledged update is sent again.",
+                    e.node() + " sent update " + number(e, "seq") + " at "
                     + Times.text(e.time()) + ", although it had received Ack(" + acked[e.node().index()] + ")."
                     + run.crashesBy(e.time())).upTo(run.trace, e);
         }
         furthest.forEach((server, e) -> {
             boolean isExcused = !run.script.survivors().contains(server) || server.equals(run.script.survivors().getLast());
             if (isExcused || acked[server.index()] >= number(e, "seq")) return;
-            throw broken("A sent list never drains.", server + " forwarded update " + number(e, "seq") + " at " + Times.text(e.time())
+            throw broken("sent-list-never-drains", "A sent list never drains.",
+                    server + " forwarded update " + number(e, "seq") + " at " + Times.text(e.time())
                     + ", and no Ack for it ever came back." + run.crashesBy(Long.MAX_VALUE)).in(run.trace, e);
         });
     }

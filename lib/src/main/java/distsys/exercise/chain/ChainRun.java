@@ -34,7 +34,8 @@ final class ChainRun {
         trace = trial.run(script.servers, settings.withFifo(true).withFaults(script.faults).withEvents(Settings.KEEP)
                 .withUntil(Duration.ofMillis(script.quiet + Script.PATIENCE)), nodes).trace();
         if (trace.total() >= Settings.KEEP) {
-            throw broken("The servers never stop sending.", "The run was stopped at " + Times.text(trace.end()) + ". It begins like this.")
+            throw broken("servers-never-stop-sending", "The servers never stop sending.",
+                    "The run was stopped at " + Times.text(trace.end()) + ". It begins like this.")
                     .beginning(trace, 60);
         }
         for (Event e : trace.events()) {
@@ -47,7 +48,7 @@ final class ChainRun {
     private void take(Event reply) {
         int request = number(reply, "request");
         if (!asked.containsKey(request) || !asked.get(request).from().equals(reply.to())) {
-            throw broken("A reply has gone astray.", reply.from() + " sent " + reply.payload() + " to " + reply.to()
+            throw broken("reply-gone-astray", "A reply has gone astray.", reply.from() + " sent " + reply.payload() + " to " + reply.to()
                     + ", which has made no request with that number.").upTo(trace, reply);
         }
         replied.putIfAbsent(request, reply);

@@ -41,9 +41,9 @@ final class Extremes {
     }
 
     /** Asks {@code before} about the pairs of events for which it must return {@code caused}. */
-    static void compare(Trial<CausalClock> trial, boolean caused, String headline) {
-        for (int size : SIZES) new Extremes(trial, size).crowd().judge(caused, headline);
-        new Extremes(trial, 3).busy().judge(caused, headline);
+    static void compare(Trial<CausalClock> trial, boolean caused, String id, String headline) {
+        for (int size : SIZES) new Extremes(trial, size).crowd().judge(caused, id, headline);
+        new Extremes(trial, 3).busy().judge(caused, id, headline);
     }
 
     /** The stamps of a long series of events must all be unchanged at its end. */
@@ -62,7 +62,8 @@ final class Extremes {
             // If a later call returned the same list, the table ends there.
             int same = MANY - 1;
             for (int j = i + 1; j < MANY; j++) if (given.get(j) == given.get(i) && copies.get(j).equals(now)) same = j;
-            throw broken("A stamp changed after it was given out.", "A process stamped its event number " + (i + 1) + " with "
+            throw broken("stamp-changed-after-given-out", "A stamp changed after it was given out.",
+                    "A process stamped its event number " + (i + 1) + " with "
                     + copies.get(i) + ". After " + Plural.of(MANY, "event") + " the same list reads " + now + ".")
                     .expected(copies.get(i), now).becauseOfCall(calls.get(i), "The caller keeps this list.")
                     .becauseOfCall(calls.get(same), "After this call, that list reads " + now + ".");
@@ -118,11 +119,11 @@ final class Extremes {
         return event;
     }
 
-    private void judge(boolean caused, String headline) {
+    private void judge(boolean caused, String id, String headline) {
         for (Happened b : events) {
             for (Happened a : events) {
                 if (b.past().get(a.number()) != caused || clock(0).before(copy(a.stamp()), b.stamp()) == caused) continue;
-                throw broken(headline, "Among " + size + (size == 1 ? " process" : " processes") + ", a is " + told(a) + ", and b is "
+                throw broken(id, headline, "Among " + size + (size == 1 ? " process" : " processes") + ", a is " + told(a) + ", and b is "
                         + told(b) + ".").expected("before(a, b) " + caused, !caused)
                         .becauseOfCall(a.call(), "This is event a.").becauseOfCall(b.call(), "This is event b.")
                         .becauseOfCall(trial.lastCall(),

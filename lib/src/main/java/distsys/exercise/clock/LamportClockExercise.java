@@ -55,11 +55,13 @@ public final class LamportClockExercise implements Exercise {
     @DisplayName("Each event of a process is stamped later than the one before it")
     void processOrder(Trials<LogicalClock> trials) {
         trials.andOnce(trial -> {
-            everyOrder(trial, "The clock did not move forward.", "more for each event of a process", LamportClockExercise::grow);
+            everyOrder(trial, "clock-not-move-forward", "The clock did not move forward.",
+                    "more for each event of a process", LamportClockExercise::grow);
             Conversation.Clock<Long> clock = clock(trial);
             long arrival = clock.receive(LARGE), next = clock.tick();
             if (next <= arrival) {
-                throw broken("The clock did not keep a large stamp.", "A message stamped " + LARGE + " arrived. The arrival was stamped "
+                throw broken("clock-not-keep-large-stamp", "The clock did not keep a large stamp.",
+                        "A message stamped " + LARGE + " arrived. The arrival was stamped "
                         + arrival + ", and the next event " + next + ".").expected("more than " + arrival, next)
                         .becauseOfCall(trial.lastCall() - 1, "").becauseOfCall(trial.lastCall(), "This is not later than the arrival.");
             }
@@ -68,7 +70,8 @@ public final class LamportClockExercise implements Exercise {
             for (Conversation.Stamped<Long> b : talk.events()) {
                 Conversation.Stamped<Long> a = talk.previous(b);
                 if (a == null || a.stamp() < b.stamp()) continue;
-                Violation found = broken("The clock did not move forward.", b.event().node() + " stamped " + a.what() + " with " + a.stamp()
+                Violation found = broken("clock-not-move-forward", "The clock did not move forward.",
+                        b.event().node() + " stamped " + a.what() + " with " + a.stamp()
                         + " and then, at "
                         + Times.text(b.event().time()) + ", " + b.what() + " with " + b.stamp() + ".")
                         .expected("more than " + a.stamp(), b.stamp()).upTo(talk.trace(), a.event(), b.event());
@@ -89,10 +92,12 @@ public final class LamportClockExercise implements Exercise {
     @DisplayName("A message's arrival is stamped later than its sending")
     void messageOrder(Trials<LogicalClock> trials) {
         trials.andOnce(trial -> {
-            everyOrder(trial, NOT_LATER, "more than the message's stamp", LamportClockExercise::arriveLater);
+            everyOrder(trial, "arrival-not-later-than-sending", NOT_LATER,
+                    "more than the message's stamp", LamportClockExercise::arriveLater);
             long stamp = clock(trial).receive(LARGE);
             if (stamp <= LARGE) {
-                throw broken(NOT_LATER, "The first event of a process was the arrival of a message stamped " + LARGE + ". It was stamped "
+                throw broken("arrival-not-later-than-sending", NOT_LATER,
+                        "The first event of a process was the arrival of a message stamped " + LARGE + ". It was stamped "
                         + stamp + ".").expected("more than " + LARGE, stamp);
             }
         }).each(trial -> {
@@ -106,7 +111,7 @@ public final class LamportClockExercise implements Exercise {
                     trial.saw("a message of equal stamp");
                 }
                 if (sending.stamp() < arrival.stamp()) continue;
-                throw broken(NOT_LATER, sending.event().node() + " sent a message stamped "
+                throw broken("arrival-not-later-than-sending", NOT_LATER, sending.event().node() + " sent a message stamped "
                         + sending.stamp() + "; "
                         + arrival.event().node() + " received it at " + Times.text(arrival.event().time()) + " and stamped the arrival "
                         + arrival.stamp() + ".")
@@ -153,7 +158,8 @@ public final class LamportClockExercise implements Exercise {
         long most = (sending == null ? own : Math.max(own, sending.stamp())) + 1;
         if (event.stamp() <= most) return;
         String before = previous == null ? "It was its first event" : "Its previous event was stamped " + own;
-        Violation found = broken("The clock moved too far.", event.event().node() + " stamped " + event.what() + " at "
+        Violation found = broken("clock-moved-too-far", "The clock moved too far.",
+                event.event().node() + " stamped " + event.what() + " at "
                 + Times.text(event.event().time()) + " with " + event.stamp() + ". " + before
                 + (sending == null ? "." : ", and the message was stamped " + sending.stamp() + "."))
                 .expected(most, event.stamp()).upTo(talk.trace(), event.event());
@@ -193,9 +199,9 @@ public final class LamportClockExercise implements Exercise {
     }
 
     /** Three processes that act once each and tell all. */
-    private static void everyOrder(Trial<LogicalClock> trial, String headline, String expected,
+    private static void everyOrder(Trial<LogicalClock> trial, String id, String headline, String expected,
             Predicate<List<List<Stamper.Stamped>>> holds) {
         EveryOrder.Broken f = Stamper.broken(3, _ -> clock(trial), holds);
-        if (f != null) throw broken(headline, f.words()).expected(expected, "less").in(f.trace());
+        if (f != null) throw broken(id, headline, f.words()).expected(expected, "less").in(f.trace());
     }
 }

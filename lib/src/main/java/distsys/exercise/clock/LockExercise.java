@@ -81,20 +81,23 @@ public final class LockExercise implements Exercise {
     void exclusive(Trials<Lock<?>> trials) {
         trials.ifNever(ENTERED).andOnce(trial -> {
             everyOrder(trial);
-            oneInside(trial, longRun(trial).trace(), "In a long run, two processes are inside at the same time.");
-            oneInside(trial, Scripted.duel(trial, true).trace(), "Among many processes, two are inside at the same time.");
-            oneInside(trial, Scripted.crowd(trial).trace(), "While many processes wait, two are inside at the same time.");
-            oneInside(trial, Scripted.follower(trial).trace(), "Among many processes, one enters although an earlier one is inside.");
-        }).each(trial -> oneInside(trial, run(trial).trace(), TWO_INSIDE));
+            oneInside(trial, longRun(trial).trace(), "long-run-two-processes", "In a long run, two processes are inside at the same time.");
+            oneInside(trial, Scripted.duel(trial, true).trace(), "among-many-processes-two",
+                    "Among many processes, two are inside at the same time.");
+            oneInside(trial, Scripted.crowd(trial).trace(), "while-many-processes-wait",
+                    "While many processes wait, two are inside at the same time.");
+            oneInside(trial, Scripted.follower(trial).trace(), "among-many-processes-one",
+                    "Among many processes, one enters although an earlier one is inside.");
+        }).each(trial -> oneInside(trial, run(trial).trace(), "two-processes-inside-same-time", TWO_INSIDE));
     }
 
-    private static void oneInside(Trial<Lock<?>> trial, Trace trace, String headline) {
+    private static void oneInside(Trial<Lock<?>> trial, Trace trace, String id, String headline) {
         List<Stay> stays = stays(trace);
         if (!stays.isEmpty()) trial.acted();
         for (int i = 1; i < stays.size(); i++) {
             Stay a = stays.get(i - 1), b = stays.get(i);
             if (a.leave() != null && a.leave().seq() < b.enter().seq()) continue;
-            throw broken(headline, b.enter().node() + " entered at " + Times.text(b.enter().time()) + ", but " + a.enter().node()
+            throw broken(id, headline, b.enter().node() + " entered at " + Times.text(b.enter().time()) + ", but " + a.enter().node()
                     + " had been inside since " + Times.text(a.enter().time()) + ".")
                     .expected("at most 1 inside", "2, " + a.enter().node() + " and " + b.enter().node())
                     .upTo(trace, a.enter(), b.enter());
@@ -121,7 +124,8 @@ public final class LockExercise implements Exercise {
                 if (a.leave() == null || a.leave().seq() > b.enter().seq()) continue;                // two inside: another property says so
                 if (!a.enter().node().equals(b.enter().node())) trial.saw("an entry after another");
                 if (truth.before(a.leave(), b.enter())) continue;
-                throw broken("A process entered by luck.", a.enter().node() + " left at " + Times.text(a.leave().time()) + ", and "
+                throw broken("process-entered-by-luck", "A process entered by luck.",
+                        a.enter().node() + " left at " + Times.text(a.leave().time()) + ", and "
                         + b.enter().node() + " entered at " + Times.text(b.enter().time()) + ". No message could have told it that "
                         + a.enter().node() + " had left.").expected("a chain of messages from one to the other", "none")
                         .upTo(trace, a.leave(), b.enter());
@@ -174,7 +178,8 @@ public final class LockExercise implements Exercise {
                     continue;
                 }
                 if (!truth.before(a.request(), b.request()) || a.enter() == null || a.enter().seq() < b.enter().seq()) continue;
-                throw broken("A later request overtook an earlier one.", b.request().node() + " asked at "
+                throw broken("later-request-overtook-earlier-one", "A later request overtook an earlier one.",
+                        b.request().node() + " asked at "
                         + Times.text(b.request().time()) + ", after it had heard of " + a.request().node() + "'s request of "
                         + Times.text(a.request().time()) + ". But it entered first, at " + Times.text(b.enter().time()) + ".")
                         .expected(a.request().node() + " before " + b.request().node(), b.request().node() + " first")
@@ -197,30 +202,33 @@ public final class LockExercise implements Exercise {
         trials.andOnce(trial -> {
             Outcome<?> outcome = longRun(trial);
             // A lock with many timers of its own may use up the events while a request is rightly waiting.
-            if (outcome.ending() == Outcome.Ending.QUIET) allServed(outcome, "In a long run, a request was never served.");
+            if (outcome.ending() == Outcome.Ending.QUIET) allServed(outcome, "long-run-request-never-served",
+                    "In a long run, a request was never served.");
             for (Outcome<?> large : List.of(Scripted.crowd(trial), Scripted.duel(trial, false))) {
-                if (large.ending() == Outcome.Ending.QUIET) allServed(large, "Among many processes, a request was never served.");
+                if (large.ending() == Outcome.Ending.QUIET) allServed(large, "among-many-processes-request",
+                        "Among many processes, a request was never served.");
             }
         }).each(trial -> {
             Outcome<?> outcome = run(trial);
-            allServed(outcome, "A request was never served.");
+            allServed(outcome, "request-never-served", "A request was never served.");
             Trace trace = outcome.trace();
             if (MutualExclusion.grants(trace).stream().anyMatch(g -> waited(g, trace))) trial.saw("a process waits for another");
             int wanted = 3 * trial.size(), asked = MutualExclusion.grants(outcome.trace()).size();
             if (asked < wanted && outcome.ending() == Outcome.Ending.QUIET) {
-                throw broken("Some requests were never made.", "Each of the " + trial.size() + " processes wants the resource 3 times.")
+                throw broken("some-requests-never-made", "Some requests were never made.",
+                        "Each of the " + trial.size() + " processes wants the resource 3 times.")
                         .expected(wanted + " requests", asked).in(outcome.trace());
             }
         });
     }
 
-    private static void allServed(Outcome<?> outcome, String headline) {
+    private static void allServed(Outcome<?> outcome, String id, String headline) {
         for (Grant g : MutualExclusion.grants(outcome.trace())) {
             if (g.enter() != null) continue;
             boolean endless = outcome.ending() == Outcome.Ending.BUDGET;
             String end = endless ? "the run was stopped after " + Plural.of(outcome.trace().total(), "event")
                     : "every message had arrived";
-            Violation waits = broken(headline, g.request().node() + " asked at " + Times.text(g.request().time())
+            Violation waits = broken(id, headline, g.request().node() + " asked at " + Times.text(g.request().time())
                     + " and was still waiting when " + end + ".").expected("an entry for each request", "none for this one");
             throw endless ? waits.beginning(outcome.trace(), BEGINNING) : waits.in(outcome.trace(), g.request());
         }
@@ -248,7 +256,8 @@ public final class LockExercise implements Exercise {
         if (entries > 0) trial.acted();
         long most = 3L * (size - 1) * MutualExclusion.grants(outcome.trace()).size();
         if (outcome.sent() <= most) return;
-        Violation many = broken("Too many messages.", size + " processes sent " + Plural.of(outcome.sent(), "message") + " for "
+        Violation many = broken("too-many-messages", "Too many messages.",
+                size + " processes sent " + Plural.of(outcome.sent(), "message") + " for "
                 + Plural.of(entries, "entry") + ".").expected("at most " + most, outcome.sent());
         throw outcome.ending() == Outcome.Ending.BUDGET ? many.beginning(outcome.trace(), BEGINNING) : many.in(outcome.trace());
     }
@@ -262,7 +271,8 @@ public final class LockExercise implements Exercise {
             if (f == null) continue;
             Event[] entries = f.trace().ofKind(distsys.trace.Kind.LOG).stream().filter(e -> LogLine.of(e).text().equals("enter"))
                     .toArray(Event[]::new);
-            throw broken(TWO_INSIDE, f.words()).expected("at most 1 inside", "2").upTo(f.trace(), entries);
+            throw broken("two-processes-inside-same-time", TWO_INSIDE,
+                    f.words()).expected("at most 1 inside", "2").upTo(f.trace(), entries);
         }
     }
 

@@ -53,7 +53,8 @@ final class LongLife {
 
     private void judge(String call, long right, long stamp) {
         if (stamp != right) {
-            throw broken("An event did not add exactly one.", "After " + Plural.of(events, "event") + " the clock was at " + time
+            throw broken("event-not-add-exactly-one", "An event did not add exactly one.",
+                    "After " + Plural.of(events, "event") + " the clock was at " + time
                     + ". Then " + call + " returned " + stamp + ".").expected(right, stamp)
                     .becauseOfCall(trial.lastCall(), "This stamp should be " + right + ".");
         }

@@ -89,7 +89,8 @@ public final class VectorClockExercise implements Exercise {
                 var expected = new ArrayList<Integer>();
                 for (int i = 0; i < size; i++) expected.add(Math.max(own.get(i), heard.get(i)) + (i == me ? 1 : 0));
                 if (expected.equals(event.stamp())) continue;
-                Violation found = broken("A stamp has the wrong counts.", tell(event) + ". Before that, its vector was " + own
+                Violation found = broken("stamp-wrong-counts", "A stamp has the wrong counts.",
+                        tell(event) + ". Before that, its vector was " + own
                         + (sending == null ? "." : ", and the message carried " + heard + "."))
                         .expected(expected, event.stamp()).upTo(talk.trace(), event.event());
                 throw talk.withInputs(found, event).because(event.event(), "This stamp should be " + expected + ".");
@@ -113,8 +114,8 @@ public final class VectorClockExercise implements Exercise {
     @DisplayName("If a happened before b, then before(V(a), V(b)) is true")
     void causesAreLess(Trials<CausalClock> trials) {
         trials.andOnce(trial -> {
-            everyOrder(trial, MISSED, "before(a, b) true", (caused, less) -> less || !caused);
-            Extremes.compare(trial, true, MISSED);
+            everyOrder(trial, "before-b-false", MISSED, "before(a, b) true", (caused, less) -> less || !caused);
+            Extremes.compare(trial, true, "before-b-false", MISSED);
         }).each(trial -> {
             var talk = trial.once("talk", () -> talk(trial, List::copyOf, new GivenStamps()));
             Causality truth = Causality.of(talk.trace());
@@ -125,7 +126,7 @@ public final class VectorClockExercise implements Exercise {
                     if (!truth.before(a.event(), b.event())) continue;
                     trial.saw("a cause");
                     if (judge.before(a.stamp(), b.stamp())) continue;
-                    throw broken(MISSED, tell(a) + ". That led to this: " + tell(b) + "."
+                    throw broken("before-b-false", MISSED, tell(a) + ". That led to this: " + tell(b) + "."
                             + earlier(trial))
                             .expected("before(" + a.stamp() + ", " + b.stamp() + ") true", false).upTo(talk.trace(), a.event(), b.event())
                             .because(a.event(), "This is event a.").because(b.event(), "This is event b.")
@@ -151,8 +152,8 @@ public final class VectorClockExercise implements Exercise {
     @DisplayName("If before(V(a), V(b)) is true, then a happened before b")
     void lessIsCaused(Trials<CausalClock> trials) {
         trials.andOnce(trial -> {
-            everyOrder(trial, INVENTED, "before(a, b) false", (caused, less) -> caused || !less);
-            Extremes.compare(trial, false, INVENTED);
+            everyOrder(trial, "before-b-true", INVENTED, "before(a, b) false", (caused, less) -> caused || !less);
+            Extremes.compare(trial, false, "before-b-true", INVENTED);
         }).each(trial -> {
             var talk = trial.once("talk", () -> talk(trial, List::copyOf, new GivenStamps()));
             Causality truth = Causality.of(talk.trace());
@@ -161,11 +162,12 @@ public final class VectorClockExercise implements Exercise {
                 for (Stamped<List<Integer>> a : talk.events()) {
                     if (truth.concurrent(a.event(), b.event())) trial.saw("concurrent events");
                     if (truth.before(a.event(), b.event()) || !judge.before(copy(a.stamp()), b.stamp())) continue;
-                    Violation found = a == b ? broken("before(a, a) is true.", tell(a) + "." + earlier(trial))
+                    Violation found = a == b ? broken("before-true", "before(a, a) is true.", tell(a) + "." + earlier(trial))
                             : truth.before(b.event(), a.event())
-                            ? broken("before(a, b) is true, but b led to a.", tell(b) + ". That led to this: " + tell(a) + "."
+                            ? broken("before-b-true-but-b-led", "before(a, b) is true, but b led to a.",
+                                    tell(b) + ". That led to this: " + tell(a) + "."
                             + earlier(trial))
-                            : broken(INVENTED, tell(a) + ", and " + tell(b)
+                            : broken("before-b-true", INVENTED, tell(a) + ", and " + tell(b)
                             + ". Neither led to the other." + earlier(trial));
                     throw found.expected("before(" + a.stamp() + ", " + b.stamp() + ") false", true)
                             .upTo(talk.trace(), a.event(), b.event())
@@ -195,7 +197,7 @@ public final class VectorClockExercise implements Exercise {
                 Stamped<List<Integer>> then = talk.events().get(i);
                 Object now = GivenStamps.reread(given.lists.get(i));
                 if (then.stamp().equals(now)) continue;
-                Violation found = broken("A stamp changed after it was given out.", tell(then)
+                Violation found = broken("stamp-changed-after-given-out", "A stamp changed after it was given out.", tell(then)
                         + "; at the end of the run the same list reads " + now + ".").expected(then.stamp(), now)
                         .because(then.event(), "The caller keeps this list, " + then.stamp() + ".");
                 Event change = given.changedBy(i).map(event -> talk.events().get(event).event()).orElse(null);
@@ -206,7 +208,7 @@ public final class VectorClockExercise implements Exercise {
     }
 
     /** Three processes that act once each and tell all. @param holds given whether a caused b, and whether the clock says so */
-    private static void everyOrder(Trial<CausalClock> trial, String headline, String expected, BinaryOperator<Boolean> holds) {
+    private static void everyOrder(Trial<CausalClock> trial, String id, String headline, String expected, BinaryOperator<Boolean> holds) {
         CausalClock judge = trial.make(PROCESSES, 0);
         var known = new HashMap<List<Object>, Boolean>();
         EveryOrder.Broken f = Stamper.broken(PROCESSES, me -> clock(trial.make(PROCESSES, me), PROCESSES, List::copyOf, new GivenStamps()),
@@ -221,7 +223,7 @@ public final class VectorClockExercise implements Exercise {
             return true;
         });
         if (f != null) {
-            throw broken(headline, f.words()).expected(expected, expected.endsWith("true") ? "false" : "true")
+            throw broken(id, headline, f.words()).expected(expected, expected.endsWith("true") ? "false" : "true")
                     .in(f.trace());
         }
     }
@@ -285,9 +287,11 @@ public final class VectorClockExercise implements Exercise {
 
     /** A copy, after a look at its shape: a list of the learner's may hold anything. */
     static List<Integer> checked(String call, List<?> stamp, int size) {
-        if (stamp == null) throw broken("That is no stamp.", call + " returned null.").expected("a list of " + size + " numbers", "null");
+        if (stamp == null) throw broken("no-stamp", "That is no stamp.",
+                call + " returned null.").expected("a list of " + size + " numbers", "null");
         if (stamp.size() != size || stamp.stream().anyMatch(count -> !(count instanceof Integer))) {
-            throw broken("That is no stamp.", call + " returned " + stamp + ".").expected("a list of " + size + " numbers", stamp);
+            throw broken("no-stamp", "That is no stamp.",
+                    call + " returned " + stamp + ".").expected("a list of " + size + " numbers", stamp);
         }
         return stamp.stream().map(Integer.class::cast).toList();
     }

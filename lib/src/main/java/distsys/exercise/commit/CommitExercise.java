@@ -168,7 +168,7 @@ public final class CommitExercise implements Exercise {
             if (finish.commit() == commit) continue;
             String parts = commit ? "Every part was possible"
                     : "The client had made the part of " + all.trace.nodes().get(all.impossible.first()) + " impossible";
-            var wrong = broken("The wrong outcome.", parts + ", but " + Call.name(node) + " " + all.describe(finish) + ".")
+            var wrong = broken("wrong-outcome", "The wrong outcome.", parts + ", but " + Call.name(node) + " " + all.describe(finish) + ".")
                     .expected(expected, finish.commit() ? "commit" : "abort").upTo(all.trace, finish.event());
             throw CommitStory.outcome(wrong, finish).because(finish.event(), parts + ".");
         }
@@ -215,7 +215,7 @@ public final class CommitExercise implements Exercise {
         for (Finish other : all.finishes) {
             if (other.commit() == first.commit()) continue;
             Transaction.Cause cause = all.cause(first, other);
-            Violation torn = broken(cause.headline(), cause.sentence()).upTo(all.trace, cause.step(), other.event())
+            Violation torn = broken("outcomes-differ", cause.headline(), cause.sentence()).upTo(all.trace, cause.step(), other.event())
                     .expected("one outcome", "both commit and abort");
             throw CommitStory.torn(torn.in(torn.trace(), cause.step()), all, cause.step(), first, other);
         }
@@ -246,13 +246,15 @@ public final class CommitExercise implements Exercise {
             for (NodeId node : all.machines().subList(1, all.machines)) {
                 Event vote = all.yes.get(node);
                 if (vote == null || vote.seq() > finish.event().seq()) {
-                    throw broken("A commit without all votes.", Call.name(finish.node()) + " " + all.describe(finish)
+                    throw broken("commit-without-all-votes", "A commit without all votes.",
+                            Call.name(finish.node()) + " " + all.describe(finish)
                             + ", although " + node + " had not voted yes.").upTo(all.trace, finish.event())
                             .expected("a yes from every participant", "none from " + node)
                             .because(finish.event(), node + " had not voted yes.");
                 }
                 if (!all.impossible.contains(node.index())) continue;
-                throw broken("An impossible part gets a yes vote.", "The client had made the part of " + node + " impossible, but " + node
+                throw broken("impossible-part-gets-yes-vote", "An impossible part gets a yes vote.",
+                        "The client had made the part of " + node + " impossible, but " + node
                         + " voted yes" + all.where(vote) + ". Then " + Call.name(finish.node()) + " " + all.describe(finish) + ".")
                         .upTo(all.trace, vote, finish.event())
                         .expected("a no vote", "yes").because(vote, "The part of " + node + " was impossible.");
@@ -339,7 +341,7 @@ public final class CommitExercise implements Exercise {
 
     private static void inTime(Transaction all, Finish finish) {
         if (!all.isOverdue(finish)) return;
-        var wrong = broken("A node takes more than three seconds.", Call.name(finish.node()) + " " + all.describe(finish)
+        var wrong = broken("node-takes-more", "A node takes more than three seconds.", Call.name(finish.node()) + " " + all.describe(finish)
                 + ", although nothing new had failed since " + all.whole() + ".").upTo(all.trace, finish.event())
                 .expected("at most 3 s", Times.text(finish.event().time() - all.healedAt()))
                 .overdue(all.healedAt(), finish.event().time(), "nothing new failed, but " + finish.node() + " was still waiting");

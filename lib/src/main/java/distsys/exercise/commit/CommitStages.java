@@ -118,7 +118,8 @@ final class CommitStages {
             if (decided == null || decided.commit()) return;
             for (Event sent : all.trace.keptOfKind(distsys.trace.Kind.SEND)) {
                 if (!sent.node().equals(decided.node()) || !sent.payload().equals("Decision(commit=true)")) continue;
-                var wrong = broken("The coordinator contradicts its decision.", "It " + all.describe(decided)
+                var wrong = broken("coordinator-contradicts-decision", "The coordinator contradicts its decision.",
+                        "It " + all.describe(decided)
                         + ", but sent Decision(true)" + all.where(sent) + ".").expected("only Decision(false)", "Decision(true)");
                 throw CommitStory.outcome(wrong.upTo(all.trace, decided.event(), sent), decided).because(sent, "It announced a commit.");
             }

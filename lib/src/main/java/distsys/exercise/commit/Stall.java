@@ -74,7 +74,7 @@ final class Stall {
         if (hasSynced) return Optional.empty();
         String detail = voting.opening() + " voted yes without first syncing a record of that. Then " + node
                 + " crashed, which can erase any unsynced write. After its restart, it never asked for the outcome.";
-        var wrong = broken(headline, detail).in(all.trace, vote).expected("an outcome at " + stuck, "none");
+        var wrong = broken("stalled-after-vote", headline, detail).in(all.trace, vote).expected("an outcome at " + stuck, "none");
         return Optional.of(CommitStory.past(wrong, all, node, restart).because(idle.trigger(), "It had no synced record of its vote."));
     }
 
@@ -104,7 +104,7 @@ final class Stall {
     }
 
     private Violation at(Call call, String what) {
-        var wrong = broken(headline, call.opening() + " " + what + ".").in(all.trace, call.trigger())
+        var wrong = broken("stalled", headline, call.opening() + " " + what + ".").in(all.trace, call.trigger())
                 .expected("an outcome at " + stuck, "none");
         return CommitStory.stalled(wrong, all, stuck, call, what);
     }

@@ -202,7 +202,7 @@ public final class AdversaryExercise implements Exercise {
     private static void ask(Trial<Adversary> trial, Adversary adversary, Protocol p, int c, int[] truth, String where) {
         List<Integer> said = adversary.valence(c);
         if (!values(truth[c]).equals(said)) {
-            throw broken("The valence is wrong.", "valence(" + c + ") " + where + (where.endsWith(".") ? "" : "."))
+            throw broken("valence-wrong", "The valence is wrong.", "valence(" + c + ") " + where + (where.endsWith(".") ? "" : "."))
                     .expected(values(truth[c]), said).becauseOfCall(trial.lastCall(), ProtocolFacts.decisions(p, c));
         }
     }
@@ -228,7 +228,7 @@ public final class AdversaryExercise implements Exercise {
 
     private static void requireOpen(Game game) {
         if (game.problem().isEmpty()) return;
-        throw game.atLastTurn(broken(game.settled() == 0 ? "It gave up." : "The outcome is settled.", game.problem())
+        throw game.atLastTurn(broken("outcome-settled", game.settled() == 0 ? "It gave up." : "The outcome is settled.", game.problem())
                 .expected("both 0 and 1 still possible", game.settled() == 0 ? -1 : values(game.settled())));
     }
 
@@ -286,7 +286,7 @@ public final class AdversaryExercise implements Exercise {
             for (int i = 0; i < last.length; i++) {
                 waits.accept(step - last[i]);
                 if (step - last[i] < PATIENCE) continue;
-                Violation wrong = broken("A process is starved.",
+                Violation wrong = broken("process-starved", "A process is starved.",
                         "Process " + i + " had no move from move " + (last[i] + 1) + " to move " + step
                         + ". These moves went to the processes " + game.processes().subList(last[i], step) + "." + where)
                         .expected("a move for each in " + PATIENCE, "none for process " + i);
@@ -294,7 +294,7 @@ public final class AdversaryExercise implements Exercise {
             }
         }
         if (!game.problem().isEmpty()) {
-            throw game.atLastTurn(broken("The game ended too early.", game.problem() + where)
+            throw game.atLastTurn(broken("game-ended-too-early", "The game ended too early.", game.problem() + where)
                     .expected(STEPS + " moves", game.processes().size()));
         }
     }
@@ -402,7 +402,8 @@ public final class AdversaryExercise implements Exercise {
             if (truth[c] == BOTH && !exists) trial.saw("a critical configuration");
             Move move = chosen(p, c, adversary.next(c));
             if (exists == (move != null) && (move == null || truth[move.to()] == BOTH)) continue;
-            throw broken(exists ? "There is a move that keeps both values possible." : "No move keeps both values possible.",
+            throw broken("wrong-about-moves",
+                    exists ? "There is a move that keeps both values possible." : "No move keeps both values possible.",
                     "next(" + c + ") in the protocol " + (told.isEmpty() ? tell(p) : told))
                     .expected(exists ? "a move that keeps both values possible" : -1, move == null ? -1 : "a move to configuration "
                     + move.to() + ", from which " + (truth[move.to()] == 0 ? "nothing" : values(truth[move.to()])) + " can be decided")
@@ -434,7 +435,7 @@ public final class AdversaryExercise implements Exercise {
         List<Move> moves = p.at(c).moves();
         if (index == -1) return null;
         if (index >= 0 && index < moves.size()) return moves.get(index);
-        throw broken("There is no such move.", "next(" + c + ") returned " + index + "; configuration " + c + " has "
+        throw broken("no-such-move", "There is no such move.", "next(" + c + ") returned " + index + "; configuration " + c + " has "
                 + (moves.isEmpty() ? "no moves." : "the moves 0 to " + (moves.size() - 1) + "."));
     }
 

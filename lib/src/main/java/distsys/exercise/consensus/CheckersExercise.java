@@ -135,7 +135,8 @@ public final class CheckersExercise implements Exercise {
 
     private static void compare(String name, Logbook log, Object right, Object said, String more) {
         if (right.equals(said)) return;
-        throw broken(name + "(…) is wrong on this log.", name + "(…) of " + Plural.of(log.processes(), "process") + ", lines "
+        throw broken("wrong-on-log",
+                name + "(…) is wrong on this log.", name + "(…) of " + Plural.of(log.processes(), "process") + ", lines "
                 + told(log) + more).expected(right, said);
     }
 

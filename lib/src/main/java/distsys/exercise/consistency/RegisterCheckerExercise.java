@@ -173,7 +173,7 @@ public final class RegisterCheckerExercise implements Exercise {
         boolean said = answer.linearizable(new ArrayList<>(calls));
         long first = trial.lastCall();
         if (said == truth && calls.size() <= FEW && answer.linearizable(new ArrayList<>(calls)) != said) {
-            throw broken("The answer has changed.", text(calls) + ". Your checker returned " + said + ", and " + !said
+            throw broken("answer-changed", "The answer has changed.", text(calls) + ". Your checker returned " + said + ", and " + !said
                     + " when it was asked about the same calls again.").expected(truth, !said)
                     .becauseOfCall(first, "This result is right.")
                     .becauseOfCall(trial.lastCall(), "The same checker is asked about the same calls.");
@@ -181,11 +181,11 @@ public final class RegisterCheckerExercise implements Exercise {
         if (said == truth) return;
         if (truth) {
             String order = "They can take effect in this order: " + text(RegisterCalls.order(calls, null)) + ".";
-            throw broken("This is linearizable.", text(calls) + ". " + order).expected(true, false)
+            throw broken("linearizable", "This is linearizable.", text(calls) + ". " + order).expected(true, false)
                     .becauseOfCall(trial.lastCall(), order);
         }
         List<Call> few = checker.check(history).part().stream().map(o -> calls.get(o.index())).toList();
-        throw broken("This is not linearizable.", text(calls) + ". " + why(calls, few)).expected(false, true)
+        throw broken("not-linearizable", "This is not linearizable.", text(calls) + ". " + why(calls, few)).expected(false, true)
                 .becauseOfCall(trial.lastCall(), "No order that respects real time explains these calls: " + text(few) + ".");
     }
 

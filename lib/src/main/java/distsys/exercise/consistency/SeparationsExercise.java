@@ -214,7 +214,8 @@ public final class SeparationsExercise implements Exercise {
     private static void plain(Trial<Separations> trial, Model keeps, Model breaks) {
         String text = trial.make().history(keeps.word(), breaks.word());
         if (text == null || !JOINED.matcher(text).find()) return;
-        throw broken("The history has a transaction.", "The one for " + keeps.word() + " joins operations with a comma.")
+        throw broken("history-transaction", "The history has a transaction.",
+                "The one for " + keeps.word() + " joins operations with a comma.")
                 .expected("single reads and writes", "a transaction")
                 .becauseOfCall(trial.lastCall(), "A comma joins operations into a transaction.");
     }
@@ -224,25 +225,26 @@ public final class SeparationsExercise implements Exercise {
             String asked = "history(\"" + keeps.word() + "\", \"" + breaks.word() + "\")";
             String text = trial.make().history(keeps.word(), breaks.word());
             if (text == null || text.isBlank()) {
-                throw broken("There is no history.", asked + " returned " + (text == null ? "null." : "an empty text."));
+                throw broken("no-history", "There is no history.", asked + " returned " + (text == null ? "null." : "an empty text."));
             }
             ModelMap map = map(asked, text);
             trial.illustrate(() -> HistoryDrawing.of(Story.of(text), OF_TRANSACTIONS.contains(keeps), keeps, breaks));
             String told = asked + " returned “" + text.strip().replaceAll("\\s*\n\\s*", "; ") + "”. ";
             if (map.verdict(keeps) == Verdict.FAIL) {
-                throw broken("It breaks the model that it should keep.", told + sentence(map.mark(keeps).why()))
+                throw broken("breaks-model-should-keep", "It breaks the model that it should keep.", told + sentence(map.mark(keeps).why()))
                         .expected(keeps.word() + " kept", "broken")
                         .becauseOfCall(trial.lastCall(), sentence(map.mark(keeps).why()));
             }
             if (map.verdict(breaks) == Verdict.PASS) {
-                throw broken("It keeps the model that it should break.", told + "Nothing in it breaks " + breaks.word() + ".")
+                throw broken("keeps-model-should-break", "It keeps the model that it should break.",
+                        told + "Nothing in it breaks " + breaks.word() + ".")
                         .expected(breaks.word() + " broken", "kept")
                         .becauseOfCall(trial.lastCall(), "This history satisfies " + breaks.word() + ".");
             }
             for (Model m : List.of(keeps, breaks)) {
                 if (map.verdict(m) != Verdict.UNKNOWN) continue;
                 String why = sentence(map.mark(m).why());
-                throw broken("It proves nothing.", told + why).becauseOfCall(trial.lastCall(), why);
+                throw broken("proves-nothing", "It proves nothing.", told + why).becauseOfCall(trial.lastCall(), why);
             }
         });
     }
@@ -255,12 +257,13 @@ public final class SeparationsExercise implements Exercise {
         try {
             History history = Story.of(text);
             if (history.size() > MOST) {
-                throw broken("That is too long.", "The history has " + history.size() + " operations. Six are enough.")
+                throw broken("too-long", "That is too long.", "The history has " + history.size() + " operations. Six are enough.")
                         .expected("at most " + MOST, history.size());
             }
             return ModelMap.of(history);
         } catch (IllegalArgumentException unreadable) {
-            throw broken("The history cannot be read.", "In the result of " + asked + ": " + sentence(unreadable.getMessage()));
+            throw broken("history-cannot-read", "The history cannot be read.",
+                    "In the result of " + asked + ": " + sentence(unreadable.getMessage()));
         }
     }
 }

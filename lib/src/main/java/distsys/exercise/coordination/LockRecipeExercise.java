@@ -45,7 +45,7 @@ public final class LockRecipeExercise implements Exercise {
             if (door.entered > 0) trial.acted();
             if (!door.crashed.isEmpty()) trial.saw("a client that crashes");
             if (door.crowd == null) return;
-            throw broken("Two are inside.", door.crowd.comes() + " got the lock at " + at(door.crowd.event()) + ", and "
+            throw broken("two-inside", "Two are inside.", door.crowd.comes() + " got the lock at " + at(door.crowd.event()) + ", and "
                     + door.crowd.inside() + " still had it." + setting(door)).upTo(door.trace, door.crowd.event());
         }));
     }
@@ -65,9 +65,11 @@ public final class LockRecipeExercise implements Exercise {
     @DisplayName("Every client that waits gets in, even if others crash")
     void all(Trials<Locker> trials) {
         trials.each(trial -> Door.each(trial, door -> {
-            if (door.endless) throw broken("The clients talk without end.", "This is how the run begins.").beginning(door.trace, 60);
+            if (door.endless) throw broken("clients-talk-without-end", "The clients talk without end.",
+                    "This is how the run begins.").beginning(door.trace, 60);
             door.waiting.forEach((client, since) -> {
-                throw broken("A client waits forever.", client + " wanted the lock at " + at(since) + ", and when the run ended, after "
+                throw broken("client-waits-forever", "A client waits forever.",
+                        client + " wanted the lock at " + at(since) + ", and when the run ended, after "
                         + Times.text(door.end) + ", it was still waiting." + setting(door)).in(door.trace, since);
             });
         }));
@@ -92,7 +94,7 @@ public final class LockRecipeExercise implements Exercise {
             if (door.entered > 0) trial.acted();
             if (door.wakes > 0) trial.saw("a client that is woken");
             if (door.herd != null) {
-                throw broken("A herd.", "At " + at(door.herd.event()) + " the entry " + door.herd.entry() + " was removed, and "
+                throw broken("herd", "A herd.", "At " + at(door.herd.event()) + " the entry " + door.herd.entry() + " was removed, and "
                         + String.join(" and ", door.herd.woken().stream().map(Object::toString).sorted().toList())
                         + " were both woken." + (door.keeper == null ? "" : setting(door))).upTo(door.trace, door.herd.event());
             }
@@ -102,7 +104,7 @@ public final class LockRecipeExercise implements Exercise {
                         + "), and called watch(…) " + Plural.of(all.watched, "time") + " (limit: " + 2 * most + ").");
                 if (all.asked <= most && all.watched <= 2 * most) return;
                 String what = all.asked > most ? " asked for all names " + all.asked : " called watch(…) " + all.watched;
-                throw broken("A client keeps asking.", client + what + " times. Its calls of lock(): "
+                throw broken("client-keeps-asking", "A client keeps asking.", client + what + " times. Its calls of lock(): "
                         + all.wanted + ". Different entries that it was told are gone: " + all.gone.size() + "." + setting(door))
                         .in(door.trace);
             });

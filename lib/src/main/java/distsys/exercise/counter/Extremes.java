@@ -73,7 +73,7 @@ final class Extremes {
         boolean addsTooMuch = count.value() > count.wanted() || count.tooMany() != null;
         String what = addsTooMuch ? "adds too much" : count.isQuiet() ? "stops too early" : "never finishes";
         String end = count.isComplete() ? "the number is " + count.value() : count.missing();
-        Violation found = broken(when + ", a client " + what + ".", story + " In the end " + end + ".")
+        Violation found = broken("wrong-count", when + ", a client " + what + ".", story + " In the end " + end + ".")
                 .expected(Plural.of(count.each(), "addition") + " by " + count.culprit() + ", and then silence",
                         count.made(count.culprit()));
         return ClientStory.ofLongRun(found, count);

@@ -41,7 +41,7 @@ public final class FirstCellExercise implements Exercise {
             var run = trial.run(trial.settings(), nodes);
             int said = trial.make().perAddition();
             if (said == run.sent()) return;
-            throw broken(said == 0 ? "No message was counted." : said < run.sent() ? "Some messages were not counted."
+            throw broken("wrong-count", said == 0 ? "No message was counted." : said < run.sent() ? "Some messages were not counted."
                     : "Too many messages were counted.", "perAddition() returned " + said
                     + (said == 0 ? "; if yours printed the number instead: a check sees what is returned, never what is printed." : "."))
                     .in(run.trace(), run.trace().events().getLast())

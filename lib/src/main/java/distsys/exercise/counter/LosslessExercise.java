@@ -99,7 +99,7 @@ public final class LosslessExercise implements Exercise {
             if (count.duplicated()) trial.saw("a message that comes twice");
             if (count.lost() != null) {
                 var loss = count.lost();
-                throw broken("An update is lost.", loss.client().name() + " wrote " + loss.wrote() + " at "
+                throw broken("update-lost", "An update is lost.", loss.client().name() + " wrote " + loss.wrote() + " at "
                         + Times.text(loss.event().time()) + ", when the number was already " + loss.was() + ".")
                         .expected("set only if it has not changed since it was read", loss.wrote() + " written over " + loss.was())
                         .upTo(count.trace(), loss.event()).because(loss.previous(), "This is the previous write.")
@@ -107,7 +107,8 @@ public final class LosslessExercise implements Exercise {
             }
             if (count.isComplete()) return;
             if (count.isQuiet()) {
-                Violation found = broken("A client stopped too early.", "Every client is silent, but " + count.missing() + ".")
+                Violation found = broken("client-stopped-too-early", "A client stopped too early.",
+                        "Every client is silent, but " + count.missing() + ".")
                         .expected(inStore(count.wanted()), count.value()).in(count.trace());
                 throw ClientStory.of(found, count);
             }
@@ -124,7 +125,8 @@ public final class LosslessExercise implements Exercise {
     private static Violation gaveUp(Counting count) {
         String since = count.latest() == null ? "No client asks the store to add anything"
                 : "After " + Times.text(count.latest().time()) + " no client asks the store for anything new";
-        Violation found = broken("A client stopped too early.", since + ", although the run goes on: " + count.missing() + ".")
+        Violation found = broken("client-stopped-too-early", "A client stopped too early.",
+                since + ", although the run goes on: " + count.missing() + ".")
                 .expected(inStore(count.wanted()), count.value()).upTo(count.trace(), count.inVain());
         return ClientStory.of(found, count);
     }
@@ -150,7 +152,8 @@ public final class LosslessExercise implements Exercise {
             if (count.tooMany() == null) return;
             Event step = count.tooMany();
             NodeId client = count.culprit();
-            Violation found = broken("A client adds too much.", client + " had " + Plural.of(count.each(), "addition") + " to make; at "
+            Violation found = broken("client-adds-too-much", "A client adds too much.",
+                    client + " had " + Plural.of(count.each(), "addition") + " to make; at "
                     + Times.text(step.time()) + " the store makes one more for it.")
                     .expected("at most " + count.each(), count.each() + 1).upTo(count.trace(), step);
             throw ClientStory.of(found, count);
@@ -160,7 +163,7 @@ public final class LosslessExercise implements Exercise {
     private static void sameTicket(Trial<Node<?>> trial) {
         var count = silence(trial);
         if (count.value() <= count.wanted()) return;
-        Violation found = broken("After a long silence, a client adds too much.",
+        Violation found = broken("after-long-silence-client", "After a long silence, a client adds too much.",
                 afterSilence(count)).expected(inStore(count.wanted()), count.value());
         throw ClientStory.ofLongRun(found, count);
     }
@@ -219,7 +222,8 @@ public final class LosslessExercise implements Exercise {
     private static void crowd(Trial<Node<?>> trial) {
         var count = Counting.of(trial, trial.settings().withEvents(CROWD_EVENTS), CROWD, CROWD_ADDITIONS);
         if (count.isComplete()) return;
-        Violation found = broken(count.isQuiet() ? "In a crowd, a client gives up." : "In a long run, a client gets stuck.", CROWD
+        Violation found = broken("client-stuck",
+                count.isQuiet() ? "In a crowd, a client gives up." : "In a long run, a client gets stuck.", CROWD
                 + " clients compete, so they are refused often and use many tickets. No message is lost, but in the end "
                 + count.missing() + ".").expected(inStore(count.wanted()), count.value());
         throw ClientStory.ofLongRun(found, count);
@@ -230,7 +234,7 @@ public final class LosslessExercise implements Exercise {
         // A client that retries very often uses up the run's events before it has had a chance to finish.
         boolean hadTime = count.isQuiet() || count.trace().end() > SILENCE.multipliedBy(3).toNanos();
         if (!hadTime || count.value() >= count.wanted()) return;
-        Violation found = broken("After a long silence, a client gives up.",
+        Violation found = broken("after-long-silence-client-gives-up", "After a long silence, a client gives up.",
                 afterSilence(count)).expected(inStore(count.wanted()), count.value());
         throw ClientStory.ofLongRun(found, count);
     }
@@ -238,21 +242,23 @@ public final class LosslessExercise implements Exercise {
     private static void done(Counting count) {
         if (count.isQuiet()) {
             if (count.isComplete()) return;
-            Violation found = broken("A client never finishes.",
+            Violation found = broken("client-never-finishes", "A client never finishes.",
                     "No message is in flight and no alarm is set, but " + count.missing() + ".")
                     .expected(inStore(count.wanted()), count.value()).in(count.trace());
             throw ClientStory.of(found, count);
         }
         Event restless = count.restless();
         if (restless != null) {
-            throw broken("The clients never fall silent.", "All " + count.wanted() + " additions are made, but at "
+            throw broken("clients-never-fall-silent", "The clients never fall silent.",
+                    "All " + count.wanted() + " additions are made, but at "
                     + Times.text(restless.time()) + (restless.isMessage() ? " " + restless.node() + " still sends " + restless.payload()
                     : " the alarm of " + restless.node() + " still goes off") + ", and it goes on like that.")
                     .expected("silence", "no end").upTo(count.trace(), restless)
                     .because(restless, "All additions have already been made.");
         }
         if (count.hasStopped()) throw gaveUp(count);
-        Violation found = broken("The additions are never finished.", "After " + Plural.of(count.events(), "event")
+        Violation found = broken("additions-never-finished", "The additions are never finished.",
+                "After " + Plural.of(count.events(), "event")
                 + " the clients are still trying, and " + count.missing() + ". This is how it begins.")
                 .expected(inStore(count.wanted()), count.value()).beginning(count.trace(), BEGINNING);
         throw ClientStory.of(found, count);

@@ -95,7 +95,8 @@ final class LosslessStages {
             if (count.isQuiet() || restless == null) return;
             Event alarm = steps(count, restless.node()).stream().filter(e -> e.kind() == FIRE && e.seq() < restless.seq())
                     .findFirst().orElse(restless);
-            Violation found = broken("A client never falls silent.", restless.node() + " had made all its additions, but "
+            Violation found = broken("client-never-falls-silent", "A client never falls silent.",
+                    restless.node() + " had made all its additions, but "
                     + (alarm.kind() == FIRE ? "its alarm went off" : "it sent " + alarm.payload()) + " at " + Times.text(alarm.time())
                     + ", and it never stopped.").upTo(count.trace(), restless);
             Event done = Find.last(steps(count, restless.node()), e -> e.kind() == DELIVER && e.seq() < alarm.seq());
@@ -147,10 +148,12 @@ final class LosslessStages {
         String reaction = !sent.isEmpty() ? " and sent " + sent : again.isEmpty() ? " and sent nothing" : "";
         String what = step.node() + trigger + " at " + Times.text(step.time()) + reaction;
         if (count.tooMany() == null) {
-            Violation found = broken("A client adds too little.", what + ".").expected(ADDITIONS + " additions", count.made(step.node()));
+            Violation found = broken("client-adds-too-little", "A client adds too little.",
+                    what + ".").expected(ADDITIONS + " additions", count.made(step.node()));
             return ClientStory.of(found.in(count.trace(), step), count);
         }
-        Violation found = broken("A client adds too much.", what + ".").expected(ADDITIONS + " additions", count.made(step.node()))
+        Violation found = broken("client-adds-too-much", "A client adds too much.",
+                what + ".").expected(ADDITIONS + " additions", count.made(step.node()))
                 .upTo(count.trace(), count.tooMany());
         return ClientStory.of(found.in(found.trace(), step), count);
     }

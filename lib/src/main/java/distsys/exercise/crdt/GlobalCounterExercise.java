@@ -140,7 +140,8 @@ public final class GlobalCounterExercise implements Exercise {
         var senders = run.sent(Duration.ZERO).stream().filter(e -> !isMembership(e.message())).map(Event::node).distinct().toList();
         Event deadEnd = Find.first(run.trace().keptOfKind(distsys.trace.Kind.DELIVER),
                 e -> e.type().equals("Gossip") && !isMembership(e.message()) && !senders.contains(e.node()));
-        throw Script.explained(broken("An addition does not reach every server.", "A client had n0 add 7. Ten seconds later " + behind
+        throw Script.explained(broken("addition-not-reach-every-server", "An addition does not reach every server.",
+                "A client had n0 add 7. Ten seconds later " + behind
                 + " of the " + MANY + " servers still show 0. Of all the servers, " + senders.size() + " sent a rumour.").expected(7, 0)
                 .in(readable(run.trace()), stale == null ? new Event[0] : new Event[] {stale}), stale)
                 .because(deadEnd, "This server heard a rumour, but never sent one.");
@@ -199,7 +200,8 @@ public final class GlobalCounterExercise implements Exercise {
         var run = new Interview(trial, 2, trial.settings().withFaults(List.of(cut)).withUntil(asked.plusMillis(200)), questions);
         for (Interview.Answer a : run.answers()) {
             if (!(a.said() instanceof ReadOk(_, long value)) || value == 1) continue;
-            return Script.explained(broken("Additions that cancel each other out are not both counted.", "During a partition a client had "
+            return Script.explained(broken("additions-cancel-each-other", "Additions that cancel each other out are not both counted.",
+                    "During a partition a client had "
                     + "n0 add 5 and -5, and at " + second + " s, long after it, 1. Ten seconds later n1 shows " + value + ".")
                     .expected(1, value).upTo(readable(run.trace()), a.heard()), a.heard());
         }
@@ -253,11 +255,13 @@ public final class GlobalCounterExercise implements Exercise {
             if (each <= BUDGET) {
                 Event extra = sent.stream().filter(e -> !isMembership(e.message())).findFirst().orElse(null);
                 if (extra == null) return;
-                throw chatter(broken("There is nothing new, and a server still sends updates.", "The last addition was before "
+                throw chatter(broken("nothing-new-and-server", "There is nothing new, and a server still sends updates.",
+                        "The last addition was before "
                         + Counted.ADDED.toSeconds() + " s. At " + Times.text(extra.time()) + " " + extra.node() + " sends " + extra.to()
                         + " something that membership does not need."), run.trace(), extra);
             }
-            throw chatter(broken("There is nothing new, and the servers keep sending.", "The last addition was before "
+            throw chatter(broken("nothing-new-and-servers", "There is nothing new, and the servers keep sending.",
+                    "The last addition was before "
                     + Counted.ADDED.toSeconds() + " s. From " + Counted.SETTLED.toSeconds() + " s to " + Counted.END.toSeconds()
                     + " s, each of the " + run.size() + " servers sent " + each + " messages on average; membership alone needs about 42.")
                     .expected("at most " + BUDGET, each), run.trace(), sent.getFirst());
@@ -274,7 +278,8 @@ public final class GlobalCounterExercise implements Exercise {
         Interview run = script.read().pause(Duration.ofMinutes(3)).judge(trial);
         Event extra = run.sent(settled).stream().filter(e -> !isMembership(e.message())).findFirst().orElse(null);
         if (extra == null) return;
-        throw chatter(broken("There is nothing new, and a server still sends updates.", "After some additions, a partition and a "
+        throw chatter(broken("nothing-new-and-server", "There is nothing new, and a server still sends updates.",
+                "After some additions, a partition and a "
                 + "restart, two minutes passed. At " + Times.text(settled) + " a client read the value. At "
                 + Times.text(extra.time()) + " " + extra.node() + " sends " + extra.to()
                 + " something that membership does not need."), run.trace(), extra);
@@ -299,14 +304,14 @@ public final class GlobalCounterExercise implements Exercise {
         for (Addition a : run.additions()) if (!run.mayBeLost(a) && !a.isAnsweredAtOnce()) throw waits(run, a);
         String at = "At " + run.asked().toSeconds() + " s ";
         if (run.shown().size() < run.size()) {
-            throw broken("A read is not answered.", at + "a client asked each of the " + run.size()
+            throw broken("read-not-answered", "A read is not answered.", at + "a client asked each of the " + run.size()
                     + " servers for the value, and not every one answered ReadOk with the number of the request.").in(run.trace());
         }
         long sum = run.sum();
         for (Shown s : run.shown()) {
             if (run.isRight(s)) continue;
             // Where some amounts are negative, too small a sum does not tell what is missing.
-            throw broken(world == World.SIGNED ? "The sum is wrong."
+            throw broken("wrong-sum", world == World.SIGNED ? "The sum is wrong."
                     : run.hasNegatives() ? "Something is not counted, or is counted twice."
                     : s.value() < sum ? "Something is not counted." : "Something is counted that should not be.",
                     at + s.node() + " shows " + s.value() + "; all that was added comes to " + sum + ".")
@@ -316,15 +321,18 @@ public final class GlobalCounterExercise implements Exercise {
 
     private static Violation waits(Counted run, Addition a) {
         String asked = "A client asked " + a.node() + " at " + Times.text(a.at().toNanos()) + " to add " + a.amount() + ", and heard ";
-        return a.isAcknowledged() ? broken("An addition is not answered immediately.", asked + "AddOk " + Times.text(a.took().toNanos())
+        return a.isAcknowledged() ? broken("addition-not-answered-immediately", "An addition is not answered immediately.",
+                asked + "AddOk " + Times.text(a.took().toNanos())
                 + " later.").expected("an answer within 100 ms", Times.text(a.took().toNanos())).in(run.trace())
-                : broken("An addition is not answered.", asked + "no AddOk with the number of its request.").in(run.trace());
+                : broken("addition-not-answered", "An addition is not answered.",
+                        asked + "no AddOk with the number of its request.").in(run.trace());
     }
 
     /** So many messages that the run was ended early. */
     private static Violation storm(Counted run) {
         Trace trace = run.trace();
-        return broken("The servers never stop sending.", String.format(Locale.ROOT, "The run was ended after %,d events, at %s. "
+        return broken("servers-never-stop-sending", "The servers never stop sending.",
+                String.format(Locale.ROOT, "The run was ended after %,d events, at %s. "
                 + "This is how it begins.", trace.total(), Times.text(trace.end())))
                 .expected("at most " + BUDGET + " messages per server in 20 s", "a storm").beginning(trace, BEGINNING);
     }

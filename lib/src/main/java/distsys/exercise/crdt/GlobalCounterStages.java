@@ -66,7 +66,8 @@ final class GlobalCounterStages {
             Interview run = new Script(2).withFields().add(0, 4).pause(Counted.SETTLED.plus(SOON)).judge(trial);
             Event late = Find.first(run.sent(Counted.SETTLED), e -> !GlobalCounterExercise.isMembership(e.message()));
             if (late == null) return;
-            throw GlobalCounterExercise.chatter(Violation.broken("Old news is still passed on.", "n0 added 4 in the first second, and "
+            throw GlobalCounterExercise.chatter(Violation.broken("old-news-still-passed", "Old news is still passed on.",
+                    "n0 added 4 in the first second, and "
                     + "nothing was added later. At " + Times.text(late.time()) + " " + late.node() + " still sends an update."),
                     run.trace(), late);
         });

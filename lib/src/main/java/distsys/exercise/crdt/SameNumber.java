@@ -42,7 +42,8 @@ final class SameNumber {
         for (int i = SIZE; i < nodes.size(); i++) {
             Long shown = ((Client) run.nodes().get(i)).shown;
             if (shown == null || shown == CLIENTS * AMOUNT) continue;       // the other runs report a read that is not answered
-            throw broken("The sum is wrong.", "Three clients each added " + AMOUNT + " with their first request, which has the number 1. "
+            throw broken("sum-wrong", "The sum is wrong.",
+                    "Three clients each added " + AMOUNT + " with their first request, which has the number 1. "
                     + "Ten seconds later n" + i % SIZE + " shows " + shown + ".").expected(CLIENTS * AMOUNT, shown).in(run.trace());
         }
     }

@@ -134,7 +134,7 @@ final class Script {
             if (answers.containsKey(number) && answers.get(number).heard().time() <= asked.at().plus(Counted.AT_ONCE).toNanos()) continue;
             Event arrival = Find.first(run.trace(), e -> e.kind() == Kind.DELIVER && e.type().equals("Add")
                     && e.message().text("msgId").equals(String.valueOf(number)));
-            Violation late = broken("An addition is not answered immediately.",
+            Violation late = broken("addition-not-answered-immediately", "An addition is not answered immediately.",
                     "A client asked n" + asked.node() + " at " + Times.text(asked.at())
                     + " to add " + delta + ", and heard no AddOk within " + Times.text(Counted.AT_ONCE) + ".");
             throw (arrival == null ? late.in(readable(run.trace())) : late.upTo(readable(run.trace()), arrival))
@@ -152,14 +152,16 @@ final class Script {
             Answer a = answers.get(look.first() + server);
             String at = look.story() + " At " + Times.text(questions.get(look.first() - 1).at()) + " n" + server;
             if (a == null || !(a.said() instanceof ReadOk(_, long value))) {
-                throw broken("A read is not answered.", at + " was asked for the value, and sent no ReadOk.").in(run.trace());
+                throw broken("read-not-answered", "A read is not answered.",
+                        at + " was asked for the value, and sent no ReadOk.").in(run.trace());
             }
             if (sums.contains(value)) continue;
             unlucky--;
             if (unlucky >= 0) continue;
             long sum = acknowledged(look.first());
             Event crash = Find.first(run.trace().keptOfKind(Kind.CRASH), e -> e.seq() < a.heard().seq() && followsUnsyncedAddition(e));
-            throw explained(broken("The sum is wrong.", at + " shows " + value + "; the acknowledged additions come to " + sum + "."
+            throw explained(broken("sum-wrong", "The sum is wrong.",
+                    at + " shows " + value + "; the acknowledged additions come to " + sum + "."
                     + (sums.size() == 1 ? "" : " No choice among the unanswered additions explains the difference.")
                     + (crash == null ? "" : " " + crash.node() + " acknowledged an addition, and crashed without having synced it."))
                     .expected(sum, value).upTo(readable(run.trace()), a.heard()), a.heard())

@@ -56,7 +56,7 @@ final class Telling {
             @Override protected void start() {
                 // What copies share outlives a run: whether anything is lost could not be told.
                 if (tally.value() != 0) {
-                    throw broken("A new copy does not show 0.", "The copy of " + id() + " shows " + tally.value()
+                    throw broken("new-copy-not-show-0", "A new copy does not show 0.", "The copy of " + id() + " shows " + tally.value()
                             + " before it has added or heard of anything.").expected(0, tally.value());
                 }
                 actLater();
@@ -102,16 +102,18 @@ final class Telling {
 
     /** A copy of what the learner's object says: it may go on writing into its own. */
     static Map<NodeId, Integer> told(Map<NodeId, Integer> totals) {
-        if (totals == null) throw broken("The totals cannot be sent.", "totals() returned null.");
+        if (totals == null) throw broken("totals-cannot-sent", "The totals cannot be sent.", "totals() returned null.");
         var copy = new HashMap<>(totals);
         if (copy.containsKey(null) || copy.values().stream().anyMatch(Objects::isNull)) {
-            throw broken("The totals cannot be sent.", "totals() returned " + copy + ", in which a node or a number is null.");
+            throw broken("totals-cannot-sent", "The totals cannot be sent.",
+                    "totals() returned " + copy + ", in which a node or a number is null.");
         }
         return Collections.unmodifiableMap(new TreeMap<>(copy));
     }
 
     static Violation wrong(NodeId who, String what, int shown, long right) {
-        return broken(shown < right ? "Something is not counted." : "Something is counted twice.", "The copy of " + who + " shows " + shown
+        return broken("wrong-count",
+                shown < right ? "Something is not counted." : "Something is counted twice.", "The copy of " + who + " shows " + shown
                 + ". " + what + " Everything that it has added or heard of comes to " + right + ".").expected(right, shown);
     }
 }

@@ -134,7 +134,7 @@ public final class DetectorExercise implements Exercise {
         for (Event beat : vigil.beats().subList(0, heard)) detector.heartbeat(vigil.at(beat));
         Event last = vigil.beats().get(heard - 1);
         if (!detector.suspects(vigil.after(last, 3_600_000))) return;
-        Violation found = broken("A process was suspected too early.",
+        Violation found = broken("process-suspected-too-early", "A process was suspected too early.",
                 "Suppose that the heartbeat at " + Times.text(last.time()) + " is the last. "
                 + "The detector has heard " + Plural.of(heard, "heartbeat") + ", so it knows " + Plural.of(heard - 1, "gap")
                 + ", but an hour later suspects(…) is true.")
@@ -144,14 +144,16 @@ public final class DetectorExercise implements Exercise {
 
     private static Violation tooEarly(Vigil vigil, int heard) {
         Event beat = vigil.beats().get(heard);
-        return broken("A process was suspected too early.", "At " + Times.text(beat.time()) + " the detector had heard "
+        return broken("process-suspected-too-early", "A process was suspected too early.",
+                "At " + Times.text(beat.time()) + " the detector had heard "
                 + Plural.of(heard, "heartbeat") + ", so it knew " + Plural.of(Math.max(0, heard - 1), "gap")
                 + ", and suspects(…) was true.")
                 .expected("not suspected before " + Vigil.FEW + " gaps are known", "suspected");
     }
 
     private static Violation unheard(Event beat, String when) {
-        return broken("A heartbeat did not help.", "A heartbeat arrived at " + Times.text(beat.time()) + ", and " + when
+        return broken("heartbeat-not-help", "A heartbeat did not help.",
+                "A heartbeat arrived at " + Times.text(beat.time()) + ", and " + when
                 + " suspects(…) was true.").expected("not suspected", "suspected");
     }
 
@@ -187,7 +189,8 @@ public final class DetectorExercise implements Exercise {
             trials.note("Last run: " + Plural.of(alarms, "false alarm") + " in " + judged + " heartbeats; the limit is "
                     + (int) most + ".");
             if (alarms <= most) return;
-            Violation found = broken("Too many false alarms.", "With a budget of " + percent(vigil) + ", " + alarms + " of " + judged
+            Violation found = broken("too-many-false-alarms", "Too many false alarms.",
+                    "With a budget of " + percent(vigil) + ", " + alarms + " of " + judged
                     + " heartbeats arrived while their process was suspected.").expected("at most " + (int) most, alarms);
             throw detector.explainFalseAlarm(found);
         });
@@ -223,7 +226,7 @@ public final class DetectorExercise implements Exercise {
                 earlyCrash(vigil, new Witness(trial, vigil.budget()));
                 return;
             }
-            Violation found = broken("A crash is noticed too late.",
+            Violation found = broken("crash-noticed-too-late", "A crash is noticed too late.",
                     "The last heartbeat arrived at " + Times.text(last.time()) + ". With a budget of "
                     + percent(vigil) + " the ideal timeout is " + Plural.number(vigil.ideal()) + " ms, but after "
                     + Plural.number(vigil.limit()) + " ms of silence the process was still not suspected.")
@@ -236,7 +239,7 @@ public final class DetectorExercise implements Exercise {
         for (Event beat : vigil.beats().subList(0, Vigil.FEW + 1)) detector.heartbeat(vigil.at(beat));
         Event last = vigil.beats().get(Vigil.FEW);
         if (detector.suspects(vigil.after(last, vigil.earlyLimit()))) return;
-        Violation found = broken("An early crash is noticed too late.",
+        Violation found = broken("early-crash-noticed-too-late", "An early crash is noticed too late.",
                 "Suppose that the heartbeat at " + Times.text(last.time()) + " is the last. "
                 + "The detector has seen " + Vigil.FEW + " gaps, but after " + Plural.number(vigil.earlyLimit()) + " ms of silence, more "
                 + "than twice the longest of them, the process is still not suspected.")
@@ -288,7 +291,7 @@ public final class DetectorExercise implements Exercise {
     }
 
     private static Violation differ(Event beat, long millis, int at, long by, boolean stepped) {
-        return broken("The wall clock made a difference.", "It was set " + (by > 0 ? "forward" : "back")
+        return broken("wall-clock-made-difference", "The wall clock made a difference.", "It was set " + (by > 0 ? "forward" : "back")
                 + " by an hour after heartbeat " + at + ". At " + Times.text(beat.time() + 1_000_000 * millis) + " the process was "
                 + (stepped ? "" : "not ") + "suspected; without that step it was" + (stepped ? " not." : "."))
                 .expected(stepped ? "not suspected" : "suspected", stepped ? "suspected" : "not suspected");

@@ -77,13 +77,15 @@ final class DetectorStages {
 
         private void judge() {
             if (status == Status.SUSPECTS && silence < period) {
-                mistake = broken("A normal gap raises a false alarm.", "Heartbeats are sent every " + period + " ms, but your detector "
+                mistake = broken("normal-gap-raises-false-alarm", "A normal gap raises a false alarm.",
+                        "Heartbeats are sent every " + period + " ms, but your detector "
                         + "suspected the process after " + silence + " ms of silence. If your timeout comes from gaps, check what "
                         + "is in them: stage 1 asks for the time since the previous heartbeat, and a fixed timeout hides wrong values.")
                         .expected("not suspected", "suspected");
             }
             if (status == Status.TRUSTS && silence > limit) {
-                mistake = broken("A long silence goes unnoticed.", "Heartbeats are sent every " + period + " ms, and " + heartbeats
+                mistake = broken("long-silence-goes-unnoticed", "A long silence goes unnoticed.",
+                        "Heartbeats are sent every " + period + " ms, and " + heartbeats
                         + " have arrived. After " + silence + " ms of silence, your detector still did not suspect the process.")
                         .expected("suspected", "not suspected");
             }
@@ -143,7 +145,7 @@ final class DetectorStages {
                 for (long time = 100; time <= last; time += 100) detector.heartbeat(at(time));
                 boolean isDue = gaps == Vigil.FEW;
                 if (detector.suspects(at(last + 301)) == isDue) continue;
-                Violation found = broken(isDue ? "A long silence goes unnoticed." : "A process was suspected too early.",
+                Violation found = broken("wrong-suspicion", isDue ? "A long silence goes unnoticed." : "A process was suspected too early.",
                         (gaps + 1) + " heartbeats made " + gaps + " gaps of 100 ms each. Then came 301 ms of silence.");
                 throw detector.explain(found.expected(isDue ? "suspected" : "not suspected", isDue ? "not suspected" : "suspected"));
             }
@@ -188,7 +190,8 @@ final class DetectorStages {
             boolean hasNoGap = gaps.matches("\\[((0|-\\d+|1030|1130|1250)(, |])){2,3}");
             boolean beginsTooEarly = gaps.matches("\\[(0|-\\d+|1030|1031), 100, 120]");
             if (!hasNoGap && !beginsTooEarly) return;
-            throw broken("The gaps are wrong.", "Heartbeats arrived at 1,030, 1,130 and 1,250 ms.").expected("[100, 120]", gaps)
+            throw broken("gaps-wrong", "The gaps are wrong.",
+                    "Heartbeats arrived at 1,030, 1,130 and 1,250 ms.").expected("[100, 120]", gaps)
                     .becauseOfCall(last, "Three heartbeats have two gaps between them: 100 and 120 ms. " + Witness.CLOCKS);
         });
     }

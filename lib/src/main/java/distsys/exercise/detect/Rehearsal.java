@@ -47,7 +47,8 @@ final class Rehearsal {
             watch.suspects(silence.toMillis());
             watch.beat(silence.toMillis());
             if (!watch.suspects(0) && !watch.suspects(1)) continue;
-            Violation found = broken("A heartbeat did not help.", "A heartbeat arrived after " + Plural.number(silence.toMillis())
+            Violation found = broken("heartbeat-not-help", "A heartbeat did not help.",
+                    "A heartbeat arrived after " + Plural.number(silence.toMillis())
                     + " ms of silence, and suspects(…) was still true.").expected("not suspected", "suspected");
             throw watch.detector.explain(found);
         }
@@ -82,7 +83,7 @@ final class Rehearsal {
         }
         int judged = gaps - Vigil.LEARNING, most = (int) DetectorExercise.mostAlarms(budget, judged);
         if (alarms <= most) return;
-        Violation found = broken("Too many false alarms.",
+        Violation found = broken("too-many-false-alarms", "Too many false alarms.",
                 "Three gaps in four were 1 s, and the fourth was 40 s. With a budget of 3%, " + alarms
                 + " of " + Plural.number(judged) + " heartbeats arrived while their process was suspected. " + watch.began())
                 .expected("at most " + most, alarms);
@@ -99,7 +100,8 @@ final class Rehearsal {
                 for (long millis : List.of(1L, gap)) {
                     boolean right = quiet.suspects(millis);
                     if (restless.detector.suspects(jumped(quiet.after(millis), jump, draws)) == right) continue;
-                    Violation found = broken("The wall clock made a difference.", "It kept jumping back and forth by " + Plural.number(jump)
+                    Violation found = broken("wall-clock-made-difference", "The wall clock made a difference.",
+                            "It kept jumping back and forth by " + Plural.number(jump)
                             + " ms. After " + Plural.of(i, "gap") + " and " + millis + " ms of silence, suspects(…) was " + !right
                             + "; without the jumps it was " + right + ".").expected(right, !right);
                     throw restless.detector.contrast(found, quiet.detector);
@@ -123,13 +125,13 @@ final class Rehearsal {
         String story = "The detector has seen " + Plural.of(gaps, "gap") + " of " + PERIOD + " to " + (PERIOD + JITTER) + " ms." + outage
                 + " With a budget of 25%, the process is not suspected after ";
         if (!suspects(LIMIT)) {
-            Violation found = broken("A crash is noticed too late.", story + LIMIT + " ms of silence. " + began())
+            Violation found = broken("crash-noticed-too-late", "A crash is noticed too late.", story + LIMIT + " ms of silence. " + began())
                     .expected("suspected", "not suspected");
             throw detector.explain(found);
         }
         for (Duration silence : SILENCES) {
             if (suspects(silence.toMillis())) continue;
-            Violation found = broken("A crashed process is no longer suspected.",
+            Violation found = broken("crashed-process-no-longer-suspected", "A crashed process is no longer suspected.",
                     story + Plural.number(silence.toMillis()) + " ms of silence.")
                     .expected("suspected", "not suspected");
             throw detector.explain(found);

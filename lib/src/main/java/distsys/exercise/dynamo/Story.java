@@ -181,7 +181,7 @@ final class Story {
         got.forEach(missing::remove);
         boolean twice = !alike && got.stream().distinct().count() < got.size();
         String headline = !missing.isEmpty() ? "A version was lost." : twice ? "A version is there twice." : "There is a version too many.";
-        Violation found = broken(headline, "After its latest write(…) or merge(…), n" + copy + " has the wrong versions.")
+        Violation found = broken("wrong-versions", headline, "After its latest write(…) or merge(…), n" + copy + " has the wrong versions.")
                 .expected(listed(expected, got), listed(got, expected));
         throw explained(found, copy, versions);
     }
@@ -218,7 +218,7 @@ final class Story {
         List<String> expected = writes.stream().map(origins::get).sorted().toList();
         List<String> got = versions.stream().map(v -> origin(v.value(), v.server(), v.number())).sorted().toList();
         if (got.equals(expected)) return;
-        Violation found = broken("A version has the wrong server or number.", "versions() on n" + copy
+        Violation found = broken("version-wrong-server-or-number", "A version has the wrong server or number.", "versions() on n" + copy
                 + " returned the right values, but not with the server and number of their writes.")
                 .expected(listed(expected, got), listed(got, expected));
         throw explained(found, copy, versions);

@@ -228,12 +228,12 @@ public final class VersionsExercise implements Exercise {
     /** What versions() returned, if it can be read. */
     static List<Version> checked(List<Version> versions) {
         if (versions == null) {
-            throw broken("There is no list.", "versions() returned null; an empty list says that there is nothing.");
+            throw broken("no-list", "There is no list.", "versions() returned null; an empty list says that there is nothing.");
         }
         for (Version v : versions) {
-            if (v == null) throw broken("A version is null.", "versions() returned a list with a null in it.");
+            if (v == null) throw broken("version-null", "A version is null.", "versions() returned a list with a null in it.");
             if (v.seen() == null || v.server() == null) {
-                throw broken("A version says too little.",
+                throw broken("version-says-too-little", "A version says too little.",
                         "versions() has a version without its server, or without what its writer had seen. Seen.NONE says that it "
                         + "had seen nothing.");
             }

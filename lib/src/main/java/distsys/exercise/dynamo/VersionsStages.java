@@ -67,7 +67,8 @@ final class VersionsStages {
             long write = trial.lastCall();
             for (Version version : VersionsExercise.checked(kept.versions())) {
                 if (!"v2".equals(version.value()) || version.seen().equals(context)) continue;
-                throw broken("A version has the wrong context.", "The seen() of v2 is not what write(…) was given.")
+                throw broken("version-wrong-context", "A version has the wrong context.",
+                        "The seen() of v2 is not what write(…) was given.")
                         .expected(context, version.seen()).becauseOfCall(write, "The new version's seen() differs from this argument.");
             }
         });

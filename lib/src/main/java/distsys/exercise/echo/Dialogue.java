@@ -329,7 +329,8 @@ final class Dialogue {
 
     private Violation noText(String call, String line, Event heard, Object said) {
         String what = said == null ? "null" : "the " + said.getClass().getSimpleName() + " " + said;
-        return Violation.broken("A line is no text.", "After " + line + " " + call + " returned a list with " + what + " in it.")
+        return Violation.broken("line-no-text", "A line is no text.",
+                "After " + line + " " + call + " returned a list with " + what + " in it.")
                 .expected("lines for stdout, each a String", what).upTo(trace(), heard);
     }
 

@@ -67,7 +67,8 @@ public final class EchoExercise implements Exercise {
     private static void allAnswered(Echoing run) {
         for (Exchange x : run.exchanges()) {
             if (!x.sent().isEmpty() || !run.isDue(x)) continue;
-            var unanswered = run.broken("A request is not answered.", x.client() + " sent " + x.request().payload() + ", which arrived at "
+            var unanswered = run.broken("request-not-answered", "A request is not answered.",
+                    x.client() + " sent " + x.request().payload() + ", which arrived at "
                     + Times.text(x.request().time()) + ", and the server never answered.")
                     .expected("EchoOk to " + x.client(), "no message");
             throw new EchoStory(run).unanswered(unanswered, x);
@@ -99,7 +100,8 @@ public final class EchoExercise implements Exercise {
                 trial.acted();
                 if (sent.to().equals(x.client()) && sent.equals(x.sent().getFirst())) continue;
                 boolean other = !sent.to().equals(x.client());
-                var found = run.broken(other ? "The wrong client is answered." : "A request is answered twice.", x.client() + " sent "
+                var found = run.broken("wrong-recipient",
+                        other ? "The wrong client is answered." : "A request is answered twice.", x.client() + " sent "
                         + x.request().payload() + ", which arrived at " + Times.text(x.request().time()) + ", and the server sent "
                         + sent.payload() + " to " + sent.to() + (other ? "." : " once more."))
                         .expected("one message, to " + x.client(), x.sent().size() == 1 ? "one, to " + sent.to() : x.sent().size()
@@ -134,7 +136,8 @@ public final class EchoExercise implements Exercise {
                 trial.acted();
                 Integer named = Echoing.named(sent);
                 if (named != null && named == x.number()) continue;
-                var found = run.broken(named == null ? "That is no EchoOk." : "The response names another request.", x.client() + " sent "
+                var found = run.broken("wrong-response",
+                        named == null ? "That is no EchoOk." : "The response names another request.", x.client() + " sent "
                         + x.request().payload() + " and got " + sent.payload() + ".")
                         .expected("inReplyTo " + x.number(), named == null ? run.quoted(sent.payload()) : "inReplyTo " + named);
                 throw new EchoStory(run).wrong(found, x, sent, "The client waits for an EchoOk with inReplyTo=" + x.number() + ".");
@@ -169,7 +172,7 @@ public final class EchoExercise implements Exercise {
             for (Event sent : x.sent()) {
                 Integer named = Echoing.named(sent);
                 if (named == null || sent.payload().equals(x.echoOk(named))) continue;             // no EchoOk: another property
-                var found = run.broken("The echo is not what was sent.", x.client() + " sent " + x.request().payload()
+                var found = run.broken("echo-not-what-sent", "The echo is not what was sent.", x.client() + " sent " + x.request().payload()
                         + " and got " + sent.payload() + ".")
                         .expected(run.quoted(x.echoOk(named)), run.quoted(sent.payload()));
                 throw new EchoStory(run).altered(found, x, sent, x.echoOk(named));

@@ -203,9 +203,9 @@ final class Echoing {
     }
 
     /** A violation in this run. A story shows little of a busy day, so its detail sets the scene. */
-    Violation broken(String headline, String detail) {
+    Violation broken(String id, String headline, String detail) {
         String scene = isBusy() ? clients + " clients send more than a thousand requests, some of them again and again. " : "";
-        return Violation.broken(headline, scene + quoted(detail));
+        return Violation.broken(id, headline, scene + quoted(detail));
     }
 
     /** The echoes of a busy day may be too long to quote in full. */

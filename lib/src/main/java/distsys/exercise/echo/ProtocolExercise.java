@@ -114,7 +114,8 @@ public final class ProtocolExercise implements Exercise {
             if (r.sort != Sort.INIT && r.sort != Sort.INIT_AGAIN) continue;
             boolean welcome = r.answers.stream().anyMatch(e -> e.type().equals("init_ok"));
             if (welcome == (r.sort == Sort.INIT)) continue;
-            throw broken(welcome ? "A second init is answered with init_ok." : "The first init is not answered with init_ok.", r
+            throw broken("wrong-init-reply",
+                    welcome ? "A second init is answered with init_ok." : "The first init is not answered with init_ok.", r
                     + (welcome ? " came when the node already had its name." : " is the first message that the node gets."))
                     .expected(welcome ? "an error" : "init_ok", welcome ? "init_ok" : r.answers.isEmpty() ? "no response"
                     : r.answers.getFirst().type()).in(run.trace(), r.heard);
@@ -161,29 +162,32 @@ public final class ProtocolExercise implements Exercise {
             if (t.sort() != Sort.NO_NUMBER) continue;
             trial.saw("a request that wants no response");
             if (t.said().isEmpty()) continue;
-            throw broken("A request without msg_id is not ignored.", "After " + t.line() + " the node wrote "
+            throw broken("request-without-msg-id", "A request without msg_id is not ignored.", "After " + t.line() + " the node wrote "
                     + t.said().getFirst() + ".").expected("nothing", t.said().getFirst()).upTo(run.trace(), t.heard());
         }
         for (var a : run.astray()) {
-            throw broken("A response belongs to no request.", run.me() + " sent " + a.envelope().dest() + " " + a.envelope().body()
+            throw broken("response-belongs-no-request", "A response belongs to no request.",
+                    run.me() + " sent " + a.envelope().dest() + " " + a.envelope().body()
                     + (a.envelope().inReplyTo() == null ? ", which has no whole number as in_reply_to."
                     : ", but " + a.envelope().dest() + " has sent no request with that number."))
                     .upTo(run.trace(), a.said());
         }
         for (Request r : run.requests()) {
-            if (r.answers.size() != 1) throw broken(r.answers.isEmpty() ? "A request is not answered."
+            if (r.answers.size() != 1) throw broken("not-answered-once", r.answers.isEmpty() ? "A request is not answered."
                     : "A request is answered twice.", r + " got " + Plural.of(r.answers.size(), "response") + ".")
                     .expected("one response", r.answers.size()).in(run.trace(), r.answers.isEmpty() ? r.due : r.answeredAt.get(1));
             Envelope e = r.answers.getFirst();
             if (r.sort != Sort.ECHO || e.type().equals("echo_ok") && e.body().containsKey("echo")
                     && Objects.equals(r.envelope.body().get("echo"), e.body().get("echo"))) continue;
-            throw broken("The echo is not what was sent.", r.envelope.src() + " sent " + r.envelope.body() + " and got " + e.body()
+            throw broken("echo-not-what-sent", "The echo is not what was sent.",
+                    r.envelope.src() + " sent " + r.envelope.body() + " and got " + e.body()
                     + ".")
                     .upTo(run.trace(), r.answeredAt.getFirst());
         }
         for (Turn t : run.turns()) {
             if (t.sort() != Sort.STORE_AFTER_ALL && t.sort() != Sort.STRANGE_ANSWER || t.said().isEmpty()) continue;
-            throw broken("A response that no client waits for is not ignored.", "After " + t.line() + " the node wrote "
+            throw broken("response-no-client-waits", "A response that no client waits for is not ignored.",
+                    "After " + t.line() + " the node wrote "
                     + t.said().getFirst() + ".").expected("nothing", t.said().getFirst()).upTo(run.trace(), t.heard());
         }
     }
@@ -209,7 +213,8 @@ public final class ProtocolExercise implements Exercise {
                 trial.acted();
                 String wrong = wrong(run, line);
                 if (wrong.isEmpty()) continue;
-                throw broken("A line on stdout breaks the protocol.", "After " + t.line() + " the node wrote " + line + ", which "
+                throw broken("line-stdout-breaks-protocol", "A line on stdout breaks the protocol.",
+                        "After " + t.line() + " the node wrote " + line + ", which "
                         + wrong + ".").upTo(run.trace(), t.heard());
             }
         }
@@ -244,7 +249,8 @@ public final class ProtocolExercise implements Exercise {
         for (Turn t : run.turns()) {
             if (t.sort() == Sort.NO_JSON || t.sort() == Sort.NO_BODY) trial.saw("a line that is no message");
             if (t.sort() != Sort.NO_JSON && t.sort() != Sort.NO_BODY || t.said().isEmpty()) continue;
-            throw broken("A line that is no message is answered.", "After " + t.line() + " the node wrote " + t.said().getFirst() + ".")
+            throw broken("line-no-message-answered", "A line that is no message is answered.",
+                    "After " + t.line() + " the node wrote " + t.said().getFirst() + ".")
                     .expected("nothing", t.said().getFirst()).upTo(run.trace(), t.heard());
         }
         for (Request r : run.requests()) {
@@ -258,7 +264,7 @@ public final class ProtocolExercise implements Exercise {
             if (e.type().equals("error") && Long.valueOf(code).equals(e.body().get("code"))) continue;
             String headline = e.body().get("code") instanceof String ? "A code is no number."
                     : code == 10 ? "An unknown type gets the wrong response." : "A malformed request gets the wrong response.";
-            throw broken(headline, r.envelope.src() + " sent " + r.envelope.body() + " and got " + e.body() + ".")
+            throw broken("wrong-error", headline, r.envelope.src() + " sent " + r.envelope.body() + " and got " + e.body() + ".")
                     .expected("error, code " + code, kind(e)).upTo(run.trace(), r.answeredAt.getFirst());
         }
     }
@@ -284,7 +290,8 @@ public final class ProtocolExercise implements Exercise {
 
     static void truthful(Trial<Speaker> trial, Dialogue run) {
         for (Request r : run.requests()) {
-            if (r.sort == Sort.CAS && !isPassedOn(r)) throw broken("A compare-and-set does not reach the store as it was sent.", r
+            if (r.sort == Sort.CAS && !isPassedOn(r)) throw broken("compare-and-set",
+                    "A compare-and-set does not reach the store as it was sent.", r
                     + " was passed on as " + (r.passedOn == null ? "nothing" : r.passedOn.body()) + ".")
                     .expected("type cas, " + asked(r), r.passedOn == null ? "no message to " + Dialogue.STORE : r.passedOn.type()
                     + ", " + asked(r.passedOn.body())).in(run.trace(), r.heard);
@@ -315,11 +322,14 @@ public final class ProtocolExercise implements Exercise {
         Envelope e = r.answers.getFirst();
         String got = kind(e);
         return switch (r.fate) {
-            case DONE -> broken("What was done is not acknowledged.", r + " was carried out by the store; " + r.envelope.src() + " got "
+            case DONE -> broken("what-done-not-acknowledged", "What was done is not acknowledged.",
+                    r + " was carried out by the store; " + r.envelope.src() + " got "
                     + e.body() + ".").expected("cas_ok", got);
-            case REFUSED -> broken("The client does not get the store's code.", r + " was refused by the store with code " + r.refusal
+            case REFUSED -> broken("client-not-get-store-code", "The client does not get the store's code.",
+                    r + " was refused by the store with code " + r.refusal
                     + "; " + r.envelope.src() + " got " + e.body() + ".").expected("an error with code " + r.refusal, got);
-            default -> broken("The node claims to know what it cannot know.", r + " was passed on to the store, and no response came in "
+            default -> broken("node-claims-know-what", "The node claims to know what it cannot know.",
+                    r + " was passed on to the store, and no response came in "
                     + "time: it may have been carried out. " + r.envelope.src() + " got " + e.body() + ".")
                     .expected("an error with code 0 or 13", got);
         };

@@ -134,12 +134,14 @@ public final class ResultsExercise implements Exercise {
         trial.saw(truth);
         // No property is about "nothing", so the last one also sees to it that no other word stands in for it.
         if (word.equals("latency") && truth.equals("nothing") && !WORDS.contains(String.valueOf(said))) {
-            throw broken("That is none of the six words.", "All is well in " + results + ", with the targets " + asked + ".")
+            throw broken("none-six-words", "That is none of the six words.",
+                    "All is well in " + results + ", with the targets " + asked + ".")
                     .expected("\"nothing\"", said == null ? "null" : "\"" + said + "\"")
                     .becauseOfCall(trial.lastCall(), new TableFacts(results, asked).comparing(truth, said));
         }
         if (word.equals(truth) == word.equals(said)) return;
-        throw broken("That is not what the table says.", results + ", and the targets are " + asked + ".").expected(truth, said)
+        throw broken("not-what-table-says", "That is not what the table says.",
+                results + ", and the targets are " + asked + ".").expected(truth, said)
                 .becauseOfCall(trial.lastCall(), new TableFacts(results, asked).comparing(truth, said));
     }
 

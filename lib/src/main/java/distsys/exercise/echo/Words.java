@@ -14,7 +14,7 @@ final class Words {
         try {
             check.run();
         } catch (Violation found) {
-            Violation told = Violation.broken(found.headline(), story + " " + cut(found.detail()));
+            Violation told = Violation.broken(found.id(), found.headline(), story + " " + cut(found.detail()));
             throw found.expected().isEmpty() ? told : told.expected(cut(found.expected()), cut(found.got()));
         }
     }

@@ -17,7 +17,7 @@ final class Copy {
         this.name = name;
         editor = trial.make(name);
         look();
-        if (!text.isEmpty()) throw broken("A new copy is not empty.", name + "'s new copy shows \"" + text + "\".");
+        if (!text.isEmpty()) throw broken("new-copy-not-empty", "A new copy is not empty.", name + "'s new copy shows \"" + text + "\".");
     }
 
     String text() {
@@ -42,16 +42,17 @@ final class Copy {
     }
 
     private Edit checked(Edit edit, String call, String expected, String story) {
-        if (edit == null) throw broken("An edit has no message.", call + " returned null.");
+        if (edit == null) throw broken("edit-no-message", "An edit has no message.", call + " returned null.");
         String before = text;
         look();
         if (text.equals(expected)) return edit;
-        throw broken("A person's own edit went wrong.", name + "'s copy showed \"" + before + "\", and after " + call + " it shows \""
+        throw broken("person-own-edit-went-wrong", "A person's own edit went wrong.",
+                name + "'s copy showed \"" + before + "\", and after " + call + " it shows \""
                 + text + "\". " + story).expected(expected, text).against("alone", "converges");
     }
 
     private void look() {
         text = editor.text();
-        if (text == null) throw broken("There is no text.", "text() returned null.");
+        if (text == null) throw broken("no-text", "There is no text.", "text() returned null.");
     }
 }

@@ -72,7 +72,8 @@ public final class SharedTextExercise implements Exercise {
 
     private static void expect(String text, Copy copy, String story) {
         if (text.equals(copy.text())) return;
-        throw broken("A copy shows the wrong text.", story + " " + copy.name + "'s copy shows \"" + copy.text() + "\".")
+        throw broken("copy-shows-wrong-text", "A copy shows the wrong text.",
+                story + " " + copy.name + "'s copy shows \"" + copy.text() + "\".")
                 .expected(text, copy.text());
     }
 
@@ -190,7 +191,8 @@ public final class SharedTextExercise implements Exercise {
             team.settle(Network.CAUSAL, draws);
             for (String word : words) {
                 if (team.text(0).contains(word)) continue;
-                throw team.failure("Words are interleaved.", "\"" + word + "\" is not in one piece in \"" + team.text(0) + "\".");
+                throw team.failure("words-interleaved", "Words are interleaved.",
+                        "\"" + word + "\" is not in one piece in \"" + team.text(0) + "\".");
             }
         });
     }

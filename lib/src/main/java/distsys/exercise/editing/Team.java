@@ -160,15 +160,16 @@ final class Team {
         String text = member.copy().text(), shows = member.copy().name + "'s copy shows \"" + text + "\"";
         List<Character> shown = text.chars().mapToObj(c -> (char) c).sorted().toList();
         if (shown.equals(List.copyOf(due))) return;
-        if (new TreeSet<>(shown).size() < shown.size()) throw failure("A character appears twice.", shows + ".");
+        if (new TreeSet<>(shown).size() < shown.size()) throw failure("character-appears-twice", "A character appears twice.", shows + ".");
         for (int number : member.received().stream().filter(i -> !member.applied().get(i)).toArray()) {
             Sent held = sent.get(number);
             if (shown.contains(held.character()) != held.inserts() || due.contains(held.character()) == held.inserts()) continue;
             Sent lacking = sent.get(held.past().stream().filter(i -> !member.received().get(i)).findFirst().orElseThrow());
-            throw failure("An edit was applied too early.", shows + ", but " + held + " must wait for " + lacking + ".").against("causal");
+            throw failure("edit-applied-too-early", "An edit was applied too early.",
+                    shows + ", but " + held + " must wait for " + lacking + ".").against("causal");
         }
         String wanted = due.stream().map(String::valueOf).collect(Collectors.joining(", "));
-        throw failure("A copy has the wrong characters.", shows + ". The edits that it can apply leave "
+        throw failure("copy-wrong-characters", "A copy has the wrong characters.", shows + ". The edits that it can apply leave "
                 + (due.isEmpty() ? "no character" : "exactly these, in some order: " + wanted) + ".");
     }
 
@@ -181,15 +182,16 @@ final class Team {
                 orders.putIfAbsent("" + a + b, sight);
                 Sight other = orders.get("" + b + a);
                 if (other == null) continue;
-                throw failure("Two characters have changed places.", copy.name + "'s copy shows \"" + text + "\", with " + a + " before "
+                throw failure("two-characters-changed-places", "Two characters have changed places.",
+                        copy.name + "'s copy shows \"" + text + "\", with " + a + " before "
                         + b + ". " + other.name() + "'s has shown \"" + other.text() + "\".").against("converges");
             }
         }
     }
 
-    Violation failure(String headline, String detail) {
+    Violation failure(String id, String headline, String detail) {
         trial.illustrate(screens::picture);
-        return broken(headline, detail + " " + story());
+        return broken(id, headline, detail + " " + story());
     }
 
     private String story() {

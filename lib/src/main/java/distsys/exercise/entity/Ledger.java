@@ -116,14 +116,16 @@ final class Ledger {
         Event before = answers.get(order);
         Violation wrong;
         if (yes && cancelled.contains(order)) {
-            wrong = broken("A cancelled order got its pieces.", "Order " + order + " had been cancelled. At " + at + " its reservation came"
+            wrong = broken("cancelled-order-got-pieces", "A cancelled order got its pieces.",
+                    "Order " + order + " had been cancelled. At " + at + " its reservation came"
                     + (before == null ? "" : " again") + ", and reserve(…) returned true." + move());
         } else if (before != null && own.containsKey(order)) {
-            wrong = broken(yes ? "No became yes." : "Yes became no.", "Order " + order + " wanted " + wanted + ", and at "
+            wrong = broken("answer-changed", yes ? "No became yes." : "Yes became no.", "Order " + order + " wanted " + wanted + ", and at "
                     + Times.text(before.time()) + " reserve(…) returned " + !yes + ". At " + at + " the same order asked again, and got "
                     + yes + "." + move());
         } else {
-            wrong = broken(yes ? "More was promised than there is." : "An order was refused without need.", "Order " + order + " wanted "
+            wrong = broken("wrong-decision",
+                    yes ? "More was promised than there is." : "An order was refused without need.", "Order " + order + " wanted "
                     + wanted + " at " + at + ", when " + free(own) + " were free, and reserve(…) returned " + yes + "." + move());
         }
         return withRequests(wrong.expected(!yes, yes), answer, own.containsKey(order) ? order : null);
@@ -145,7 +147,7 @@ final class Ledger {
             var own = new TreeMap<>(possible.getFirst());
             own.values().removeIf(pieces -> pieces == 0);
             var held = own.entrySet().stream().map(order -> order.getKey() + " holds " + order.getValue()).toList();
-            Violation wrong = broken("The pieces do not add up.", "Of " + Stock.PIECES + " pieces, "
+            Violation wrong = broken("pieces-not-add-up", "The pieces do not add up.", "Of " + Stock.PIECES + " pieces, "
                     + (held.isEmpty() ? "no order holds any" : "order " + String.join(", ", held)) + ". At "
                     + Times.text(answer.time()) + " free() returned " + free + "." + move()).expected(free(possible.getFirst()), free);
             return withRequests(wrong, answer, null);

@@ -224,7 +224,8 @@ public final class FailoverExercise implements Exercise {
         Event done = run.acknowledgement(write);
         if (done == null) throw lostBeyondTrace(run);
         Lead lead = run.firstWithout(write);
-        Violation found = broken("Acknowledged writes are lost.", done.node() + " acknowledged the write " + write
+        Violation found = broken("acknowledged-writes-lost", "Acknowledged writes are lost.",
+                done.node() + " acknowledged the write " + write
                 + ", but it is not in the log of " + lead.event().node() + ", the primary of epoch " + lead.epoch() + ".")
                 .expected("no lost write", Plural.of(run.lost.size(), "lost write")).upTo(run.trace, done, lead.event());
         throw new Causes(run).ofLoss(found, write, done, lead);
@@ -234,7 +235,7 @@ public final class FailoverExercise implements Exercise {
     private static Violation lostBeyondTrace(Service run) {
         Lead last = run.latest();
         String some = String.join(", ", run.lost.subList(0, Math.min(3, run.lost.size())));
-        Violation found = broken("Acknowledged writes are lost.", "The last primary is " + last.event().node()
+        Violation found = broken("acknowledged-writes-lost", "Acknowledged writes are lost.", "The last primary is " + last.event().node()
                 + ", promoted at " + Times.text(last.event().time()) + " for epoch " + last.epoch() + ". Its log lacks "
                 + Plural.of(run.lost.size(), "acknowledged write") + ": " + some + (run.lost.size() > 3 ? ", …" : "."))
                 .expected("no lost write", Plural.of(run.lost.size(), "lost write")).in(run.trace, last.event());
@@ -246,7 +247,8 @@ public final class FailoverExercise implements Exercise {
         for (Lead lead : run.leads) {
             int first = primaries.computeIfAbsent(lead.epoch(), _ -> lead.server());
             if (first == lead.server()) continue;
-            Violation found = broken("An epoch has two primaries.", "At " + Times.text(lead.event().time()) + ", " + lead.event().node()
+            Violation found = broken("epoch-two-primaries", "An epoch has two primaries.",
+                    "At " + Times.text(lead.event().time()) + ", " + lead.event().node()
                     + " became the primary of epoch " + lead.epoch() + ", which already had n" + first + " as its primary.")
                     .expected("one primary", "n" + first + " and n" + lead.server()).upTo(run.trace, lead.event());
             throw new Causes(run).ofSecondPrimary(found, lead);
@@ -270,7 +272,8 @@ public final class FailoverExercise implements Exercise {
     /** @param old null for the first primary */
     static Violation notReplaced(Service run, Lead old, Outage outage) {
         int primary = old == null ? 1 : old.server();
-        Violation found = broken("The primary is not replaced.", "n" + primary + " was the primary, and " + outage.what() + ".")
+        Violation found = broken("primary-not-replaced", "The primary is not replaced.",
+                "n" + primary + " was the primary, and " + outage.what() + ".")
                 .expected("a new primary by " + Times.text(Plan.ms(outage.deadline())), "none").in(run.trace);
         return new Causes(run).ofDelay(found, old, outage);
     }
@@ -279,7 +282,8 @@ public final class FailoverExercise implements Exercise {
     private static void serves(Service run) {
         long last = run.acknowledged();
         if (last >= run.trace.end() - LATELY) return;
-        Violation found = broken("Writes are no longer acknowledged.", "The customer kept writing until " + Times.text(run.trace.end())
+        Violation found = broken("writes-no-longer-acknowledged", "Writes are no longer acknowledged.",
+                "The customer kept writing until " + Times.text(run.trace.end())
                 + ", and at least two servers could reach each other and the controller. But "
                 + (last == 0 ? "no write was acknowledged." : "the last acknowledgement came at " + Times.text(last) + "."))
                 .expected("a primary that can acknowledge writes", "none").in(run.trace);
@@ -303,7 +307,8 @@ public final class FailoverExercise implements Exercise {
         long silence = run.silence(primary, old == null ? 0 : run.ordered(old), begun.time());
         if (silence > Controller.PATIENCE.toNanos()) return;
         String since = old == null ? "the start" : "its promotion at " + Times.text(run.ordered(old));
-        Violation found = broken("A failover begins too soon.", "At " + Times.text(begun.time()) + ", your controller began to replace n"
+        Violation found = broken("failover-begins-too-soon", "A failover begins too soon.",
+                "At " + Times.text(begun.time()) + ", your controller began to replace n"
                 + primary + ". Since " + since + ", it had never been silent for longer than PATIENCE.")
                 .expected("a silence of over " + Times.text(Controller.PATIENCE), "none over " + Times.text(silence))
                 .upTo(run.trace, begun);

@@ -72,7 +72,8 @@ final class FailoverStages {
             for (Event fence : fences) {
                 int begun = Service.epoch(fences.getFirst()), epoch = Service.epoch(fence);
                 if (epoch == begun) continue;
-                Violation found = broken("A second failover begins during the first.", "Your controller fenced in epoch " + epoch
+                Violation found = broken("second-failover-begins-during-first", "A second failover begins during the first.",
+                        "Your controller fenced in epoch " + epoch
                         + " before epoch " + begun + " had a primary. No fence or reply was lost; a reply can take several looks.")
                         .expected("epoch " + begun + " until the promotion", "epoch " + epoch).upTo(run.trace, fence);
                 throw new Causes(run).ofRestart(found, fences.getFirst(), fence);
@@ -104,7 +105,8 @@ final class FailoverStages {
         long replies = run.repliesBy(run.ordered(lead)).stream().filter(reply -> Service.epoch(reply) > 1).map(Event::from)
                 .distinct().count();
         if (replies >= 2) return;
-        Violation found = broken("A server is promoted before both backups are fenced.", "n1 can acknowledge writes as long as "
+        Violation found = broken("server-promoted-before-both", "A server is promoted before both backups are fenced.",
+                "n1 can acknowledge writes as long as "
                 + "one backup obeys epoch 1.").expected("2 replies for the new epoch", replies).upTo(run.trace, lead.event());
         throw new Causes(run).ofChoice(found, lead);
     }

@@ -110,11 +110,12 @@ public final class DiagnosisExercise implements Exercise {
             String said = trial.make().of(seen.questions(), seen.bound(), seen.answers());
             // No property is about "none", so the last one sees to it that this word, too, is the right one.
             if (word.equals("crash") && truth.equals("none") && named(said).equals(OTHER)) {
-                throw broken("That is none of the five words.", "Every question was answered correctly and in time.")
+                throw broken("none-five-words", "That is none of the five words.", "Every question was answered correctly and in time.")
                         .expected(truth, said).in(seen.trace());
             }
             if (word.equals(truth) == word.equals(said)) return;
-            throw broken("The answers show " + named(truth) + ", not " + named(said) + ".", Plural.of(seen.questions(), "question")
+            throw broken("wrong-diagnosis",
+                    "The answers show " + named(truth) + ", not " + named(said) + ".", Plural.of(seen.questions(), "question")
                     + ", bound " + seen.bound() + " ms. " + told(seen.questions(), seen.bound(), seen.answers()) + ".")
                     .expected(truth, said).in(seen.trace());
         });
@@ -126,7 +127,8 @@ public final class DiagnosisExercise implements Exercise {
             String said = trial.make().of(one.questions(), one.bound(), one.answers());
             boolean isNoWord = word.equals("crash") && truth.equals("none") && named(said).equals(OTHER);
             if (!isNoWord && word.equals(truth) == word.equals(said)) continue;
-            throw broken("The answers show " + named(truth) + ", not " + named(said) + ".", Plural.of(one.questions(), "question")
+            throw broken("wrong-diagnosis",
+                    "The answers show " + named(truth) + ", not " + named(said) + ".", Plural.of(one.questions(), "question")
                     + ", bound " + one.bound() + " ms. " + told(one.questions(), one.bound(), one.answers()) + ".").expected(truth, said);
         }
     }

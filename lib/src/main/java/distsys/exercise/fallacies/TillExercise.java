@@ -109,13 +109,15 @@ public final class TillExercise implements Exercise {
         for (Entry e : run.entries()) {
             List<Integer> sales = run.sales(e.till());
             if (e.number() < 1 || e.number() > sales.size()) {
-                throw broken("A sale is booked that was never made.", e.till() + " made " + Plural.of(sales.size(), "sale") + "; at "
+                throw broken("sale-booked-never-made", "A sale is booked that was never made.",
+                        e.till() + " made " + Plural.of(sales.size(), "sale") + "; at "
                         + Times.text(e.event().time()) + " the office books its sale number " + e.number() + ".")
                         .expected("numbers 1 to " + sales.size(), e.number()).upTo(run.trace(), e.event());
             }
             long right = 100L * sales.get(e.number() - 1);
             if (e.cents() == right) continue;
-            throw broken("A wrong amount is booked.", "Sale " + e.number() + " of " + e.till() + " was " + euros(right) + "; at "
+            throw broken("wrong-amount-booked", "A wrong amount is booked.",
+                    "Sale " + e.number() + " of " + e.till() + " was " + euros(right) + "; at "
                     + Times.text(e.event().time())
                     + " the office books " + euros(e.cents()) + ".").expected(euros(right), euros(e.cents()))
                     .upTo(run.trace(), e.event());
@@ -151,12 +153,13 @@ public final class TillExercise implements Exercise {
         run.missing().forEach((till, sale) -> {
             Event last = run.last(till);
             if (last == null) return;
-            throw broken("A till stopped too early.", till + " sends nothing after " + Times.text(last.time()) + ", and its sale "
+            throw broken("till-stopped-too-early", "A till stopped too early.",
+                    till + " sends nothing after " + Times.text(last.time()) + ", and its sale "
                     + sale + " is not booked.").expected("every sale booked", "sale " + sale + " missing").upTo(run.trace(), last);
         });
         if (!run.isQuiet() || run.missing().isEmpty()) return;
         var first = run.missing().entrySet().iterator().next();
-        throw TillStory.unbooked(run, broken("A till stopped too early.",
+        throw TillStory.unbooked(run, broken("till-stopped-too-early", "A till stopped too early.",
                 "No message is in flight, no alarm is set, and sale " + first.getValue() + " of " + first.getKey() + " is not booked.")
                 .expected("every sale booked", "sale " + first.getValue() + " missing").in(run.trace()));
     }
@@ -200,27 +203,27 @@ public final class TillExercise implements Exercise {
         var missing = run.missing();
         if (run.isQuiet() && missing.isEmpty()) return;
         if (missing.isEmpty()) {
-            throw endless(run, "A till never falls silent.",
+            throw endless(run, "till-never-falls-silent", "A till never falls silent.",
                     String.format(Locale.ROOT, "All sales are booked, and after %,d events a till still sends messages or sets alarms.",
                     run.trace().total()));
         }
         var first = missing.entrySet().iterator().next();
         String sale = "sale " + first.getValue() + " of " + first.getKey();
         if (run.isQuiet()) {
-            throw TillStory.unbooked(run, broken("A till waits forever.",
+            throw TillStory.unbooked(run, broken("till-waits-forever", "A till waits forever.",
                     "No message is in flight, no alarm is set, and " + sale + " is not booked.")
                     .expected("every sale booked", sale + " missing").in(run.trace()));
         }
-        throw endless(run, "A till tries and never succeeds.",
+        throw endless(run, "till-tries-and-never-succeeds", "A till tries and never succeeds.",
                 String.format(Locale.ROOT, "After %,d events %s is still not booked.", run.trace().total(), sale))
                 .expected("every sale booked", sale + " missing");
     }
 
     /** A run without end is shown up to some alarms after the last thing that came of it. */
-    private static Violation endless(Reporting run, String headline, String detail) {
+    private static Violation endless(Reporting run, String id, String headline, String detail) {
         Event seen = run.inVain();
-        return seen == null ? broken(headline, detail).in(run.trace())
-                : broken(headline, detail + " This is how it begins, up to " + Times.text(seen.time()) + ".")
+        return seen == null ? broken(id, headline, detail).in(run.trace())
+                : broken(id, headline, detail + " This is how it begins, up to " + Times.text(seen.time()) + ".")
                 .upTo(run.trace(), seen);
     }
 
@@ -254,7 +257,8 @@ public final class TillExercise implements Exercise {
     static void frugal(Reporting run) {
         for (NodeId till : run.tills()) {
             if (run.sentBy(till) <= run.fewest(till)) continue;
-            throw TillStory.wasteful(run, till, broken("Too many messages.", till + " sent " + run.sentBy(till) + " messages for "
+            throw TillStory.wasteful(run, till, broken("too-many-messages", "Too many messages.",
+                    till + " sent " + run.sentBy(till) + " messages for "
                     + Plural.of(run.sales(till).size(), "sale") + "."
                     + (run.refused() ? " The gate wanted version " + run.version() + "." : ""))
                     .expected("at most " + run.fewest(till), run.sentBy(till)).in(run.trace()));

@@ -153,7 +153,8 @@ public final class AppendExercise implements Exercise {
         for (Attempt a : run.attempts) {
             if (a.answers().size() != 1) {
                 boolean none = a.answers().isEmpty();
-                var wrong = broken(none ? "A client waits forever." : "A client got two answers.", a.client() + " asked " + a.primary()
+                var wrong = broken("not-answered-once",
+                        none ? "A client waits forever." : "A client got two answers.", a.client() + " asked " + a.primary()
                         + " at " + Times.text(a.at()) + " to append " + a.data().name() + (none ? ", and never got an answer."
                         : ", and got " + a.answers().getFirst().message() + ", then " + a.answers().get(1).message() + "."))
                         .upTo(run.trace, run.trace.lastBy((none ? a.at().plus(SOON.multipliedBy(2)) : a.answers().get(1).at())
@@ -163,7 +164,8 @@ public final class AppendExercise implements Exercise {
             }
             Answer answer = a.answers().getFirst();
             if (!a.data().equals(Appends.named(answer.message()))) {
-                var wrong = broken("An answer names another record.", a.client() + " asked " + a.primary() + " at " + Times.text(a.at())
+                var wrong = broken("answer-names-another-record", "An answer names another record.",
+                        a.client() + " asked " + a.primary() + " at " + Times.text(a.at())
                         + " to append " + a.data().name() + ", and got " + answer.message() + ".")
                         .expected(a.data(), Appends.named(answer.message())).upTo(run.trace, run.trace.lastBy(answer.at().toNanos()));
                 throw new AppendStory(run.trace, a).tell(wrong);
@@ -172,7 +174,8 @@ public final class AppendExercise implements Exercise {
             boolean led = run.leads(a.primary(), run.came(a));
             trial.saw(led ? "a disk that refuses" : "a primary without a lease");
             if (!led || run.refuses(null, a.at(), answer.at())) continue;
-            var wrong = broken("An append failed for no reason.", a.client() + " asked " + a.primary() + " at " + Times.text(a.at())
+            var wrong = broken("append-failed-no-reason", "An append failed for no reason.",
+                    a.client() + " asked " + a.primary() + " at " + Times.text(a.at())
                     + " to append " + a.data().name() + ". It had the lease when the request arrived, and no disk refused to write, "
                     + "but the answer was Failed.")
                     .upTo(run.trace, run.trace.lastBy(answer.at().toNanos()))
@@ -204,7 +207,7 @@ public final class AppendExercise implements Exercise {
                         boolean had = has(run, replica, a, offset, sent);
                         Duration wrong = had ? run.lost(replica, a, offset) : sent;
                         if (had && has(run, replica, a, offset, Appends.END)) continue;
-                        var missing = broken("A record is missing where it should be.",
+                        var missing = broken("record-missing-where-should", "A record is missing where it should be.",
                                 a.primary() + " said at " + Times.text(sent) + " that "
                                 + data.name() + " is at block " + offset + " of chunk " + a.chunk() + ". " + (had
                                 ? replica + " had it there then, and lost it: something else was written over it."
@@ -242,7 +245,8 @@ public final class AppendExercise implements Exercise {
             if (!w.orders()) continue;
             trial.acted();
             if (w.offset() == w.length()) continue;
-            var wrong = broken("A record does not go to the end.", w.node() + " wrote " + w.data().name() + " at block " + w.offset()
+            var wrong = broken("record-not-go-end", "A record does not go to the end.",
+                    w.node() + " wrote " + w.data().name() + " at block " + w.offset()
                     + " of chunk " + w.chunk() + ", and its replica had " + w.length() + " blocks.").upTo(run.trace, w.event())
                     .expected("offset " + w.length(), "offset " + w.offset());
             throw AppendStory.misplaced(wrong, run, w);
@@ -251,7 +255,8 @@ public final class AppendExercise implements Exercise {
             if (a.answers().isEmpty() || !(a.answers().getFirst().message() instanceof Done(_, int offset))) continue;
             Duration sent = run.sent(a, a.answers().getFirst());
             if (!has(run, a.primary(), a, offset, a.at()) || run.appended(a, offset, sent)) continue;
-            var wrong = broken("Nothing was appended.", a.client() + " asked " + a.primary() + " at " + Times.text(a.at()) + " to append "
+            var wrong = broken("nothing-appended", "Nothing was appended.",
+                    a.client() + " asked " + a.primary() + " at " + Times.text(a.at()) + " to append "
                     + a.data().name() + ". The answer was Done, at block " + offset + " of chunk " + a.chunk()
                     + ", but there it had been before, and " + a.primary() + " wrote nothing.")
                     .upTo(run.trace, run.trace.lastBy(sent.toNanos()))
@@ -285,7 +290,8 @@ public final class AppendExercise implements Exercise {
                 trial.saw("a record that does not fit");
                 Duration sent = run.sent(a, a.answers().getFirst()), came = run.came(a);
                 if (sent.compareTo(came) > 0) {
-                    var wrong = broken("NextChunk comes late.", a.primary() + " received " + a.data().name() + " at " + Times.text(came)
+                    var wrong = broken("next-chunk-comes-late", "NextChunk comes late.",
+                            a.primary() + " received " + a.data().name() + " at " + Times.text(came)
                             + ", and did not say NextChunk until " + Times.text(sent) + ".")
                             .upTo(run.trace, run.trace.lastBy(sent.toNanos()))
                             .expected("NextChunk at " + Times.text(came), Times.text(sent));
@@ -293,7 +299,7 @@ public final class AppendExercise implements Exercise {
                 }
                 int before = run.at(a.primary(), a.chunk(), sent.minusNanos(1)).length();
                 if (before + a.data().blocks() <= Chunk.BLOCKS) {
-                    var wrong = broken("There was room.",
+                    var wrong = broken("room", "There was room.",
                             a.data().name() + " has " + a.data().blocks() + " blocks, and " + a.primary() + " had "
                             + before + " of " + Chunk.BLOCKS + " blocks in chunk " + a.chunk() + ". It said NextChunk.")
                             .upTo(run.trace, run.trace.lastBy(sent.toNanos()))
@@ -304,7 +310,7 @@ public final class AppendExercise implements Exercise {
                     int length = run.at(replica, a.chunk(), sent.plus(SOON)).length();
                     if (length == Chunk.BLOCKS || run.refuses(replica, Duration.ZERO, sent.plus(SOON))) continue;
                     if (run.refuses(a.primary(), Duration.ZERO, sent)) continue;        // then it may leave the others alone, too
-                    var wrong = broken("A replica was not padded.",
+                    var wrong = broken("replica-not-padded", "A replica was not padded.",
                             a.primary() + " said NextChunk at " + Times.text(sent) + ". A little later "
                             + replica + " had " + length + " blocks in chunk " + a.chunk() + ".")
                             .expected(Chunk.BLOCKS, length).upTo(run.trace, run.trace.lastBy(sent.plus(SOON).toNanos()));
@@ -319,7 +325,8 @@ public final class AppendExercise implements Exercise {
         Duration came = run.came(a);
         int before = run.at(a.primary(), a.chunk(), came.minusNanos(1)).length();
         if (before + a.data().blocks() <= Chunk.BLOCKS || !run.leads(a.primary(), came)) return;
-        var wrong = broken("The client was not sent to the next chunk.", a.data().name() + " has " + a.data().blocks() + " blocks, and "
+        var wrong = broken("client-not-sent-next-chunk", "The client was not sent to the next chunk.",
+                a.data().name() + " has " + a.data().blocks() + " blocks, and "
                 + a.primary() + ", which had the lease, had " + before + " of " + Chunk.BLOCKS + " blocks in chunk " + a.chunk() + ".")
                 .expected("NextChunk", "Failed").upTo(run.trace, run.trace.lastBy(a.answers().getFirst().at().toNanos()));
         throw new AppendStory(run.trace, a).answered(wrong, 1, "The record did not fit.");
@@ -343,7 +350,7 @@ public final class AppendExercise implements Exercise {
                 trial.acted();
                 Duration time = Duration.ofNanos(w.event().time());
                 if (!run.follows(w.node(), time)) continue;
-                var wrong = broken("A chunkserver without a lease wrote.",
+                var wrong = broken("chunkserver-without-lease-wrote", "A chunkserver without a lease wrote.",
                         w.node() + " wrote " + w.data().name() + " at " + Times.text(time)
                         + ". " + (w.node().index() == 1 ? "Its lease had expired by " + Times.text(run.changes.plusMillis(3)) + "."
                         : "It had no lease yet.")).upTo(run.trace, w.event())
@@ -354,7 +361,8 @@ public final class AppendExercise implements Exercise {
                 if (a.answers().isEmpty() || !(a.answers().getFirst().message() instanceof NextChunk)) continue;
                 Duration sent = run.sent(a, a.answers().getFirst());
                 if (!run.follows(a.primary(), sent)) continue;
-                var wrong = broken("A chunkserver without a lease decided.", a.primary() + " said NextChunk at " + Times.text(sent)
+                var wrong = broken("chunkserver-without-lease-decided", "A chunkserver without a lease decided.",
+                        a.primary() + " said NextChunk at " + Times.text(sent)
                         + " without a lease.").expected("Failed", "NextChunk").upTo(run.trace, run.trace.lastBy(sent.toNanos()));
                 throw new AppendStory(run.trace, a).tell(wrong);
             }

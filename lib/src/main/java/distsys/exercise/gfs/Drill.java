@@ -102,7 +102,7 @@ final class Drill {
         for (Expected each : drill.expected) {
             for (Heard heard : drill.answers(each)) {
                 if (!(heard.answer instanceof Done) || heard.at.compareTo(DELAY) > 0) continue;
-                var wrong = broken("Done comes too early.",
+                var wrong = broken("done-comes-too-early", "Done comes too early.",
                         "The client heard " + heard.answer + " at " + text(heard.at) + ". But the first "
                         + "record took " + text(DELAY) + " to reach n3, which had written nothing yet.").in(drill.trace)
                         .expected("Done after n3 has written", "Done before that");
@@ -144,7 +144,8 @@ final class Drill {
                 }
                 if (chunk.length() == Chunk.BLOCKS && !chunk.blocks().contains(each.append.data().name())) continue;
                 String has = chunk.length() < Chunk.BLOCKS ? "only " + chunk.length() + " blocks" : "a part of the record";
-                var wrong = broken("A replica was not padded.", asked(each) + " It did not fit. At the end " + replica + " has " + has
+                var wrong = broken("replica-not-padded", "A replica was not padded.",
+                        asked(each) + " It did not fit. At the end " + replica + " has " + has
                         + " in that chunk. " + circumstances).in(trace)
                         .expected("padding up to block " + Chunk.BLOCKS, has);
                 throw story(each).answered(wrong, 1, "The record did not fit, and " + replica + " was left with " + has + ".");
@@ -168,7 +169,8 @@ final class Drill {
         drill.mustAnswer(leases, Failed.class);
         for (Wrote w : Appends.writes(drill.trace)) {
             if (drill.expected.stream().anyMatch(each -> each.answer.equals(new Done(w.data(), w.offset())))) continue;
-            var wrong = broken("Something was written without a lease.", w.node() + " wrote " + w.data().name() + " to chunk " + w.chunk()
+            var wrong = broken("something-written-without-lease", "Something was written without a lease.",
+                    w.node() + " wrote " + w.data().name() + " to chunk " + w.chunk()
                     + ". " + leases).upTo(drill.trace, w.event())
                     .expected("no write", "a write at " + w.node());
             throw AppendStory.withoutLease(wrong, drill.trace, w);
@@ -224,7 +226,8 @@ final class Drill {
         for (Expected each : expected) {
             List<Object> answers = answers(each).stream().map(Heard::answer).toList();
             if (answers.equals(List.of(each.answer))) continue;
-            var wrong = broken(answers.isEmpty() ? "A client waits forever." : "The answer is wrong.", asked(each) + " " + circumstances)
+            var wrong = broken("wrong-answer",
+                    answers.isEmpty() ? "A client waits forever." : "The answer is wrong.", asked(each) + " " + circumstances)
                     .expected(each.answer, answers.isEmpty() ? "no answer" : answers).in(trace);
             wrong = story(each).answered(wrong, answers.size(), "The client expected one answer: " + words(each.answer) + ".");
             boolean isTested = tested.isInstance(each.answer) || answers.stream().anyMatch(tested::isInstance);
@@ -250,7 +253,7 @@ final class Drill {
                         && w.data().equals(data) && w.event().time() <= sent).map(Wrote::node).toList();
                 for (NodeId replica : trace.nodes().subList(PRIMARY, SLOW + 1)) {
                     if (holders.contains(replica)) continue;
-                    var wrong = broken("The primary said Done, but a replica lacks the record.",
+                    var wrong = broken("primary-said-done", "The primary said Done, but a replica lacks the record.",
                             "At " + Times.text(sent) + " n1 said that "
                             + data.name() + " is at offset " + offset + ", but " + replica + " had not written it there.")
                             .upTo(trace, trace.lastBy(one.at.toNanos()))
@@ -267,7 +270,8 @@ final class Drill {
         for (Expected each : expected) {
             for (Heard one : answers(each)) {
                 if (!(one.answer instanceof NextChunk) || one.at.compareTo(each.at.plusMillis(2)) <= 0) continue;
-                var wrong = broken("NextChunk comes late.", asked(each) + " It did not fit, but n1 did not answer immediately.")
+                var wrong = broken("next-chunk-comes-late", "NextChunk comes late.",
+                        asked(each) + " It did not fit, but n1 did not answer immediately.")
                         .upTo(trace, trace.lastBy(one.at.toNanos()))
                         .expected("NextChunk by " + text(each.at.plusMillis(2)), text(one.at));
                 throw story(each).answered(wrong, 1, "This answer was due when the request arrived.");

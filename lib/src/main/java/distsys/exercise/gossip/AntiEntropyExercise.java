@@ -126,7 +126,7 @@ public final class AntiEntropyExercise implements Exercise {
         }).each(trial -> {
             var met = Encounter.of(trial);
             if (!met.happened()) {
-                throw broken(met.calledItself() ? "Your node calls itself." : "Your node calls no other node.",
+                throw broken("wrong-peer", met.calledItself() ? "Your node calls itself." : "Your node calls no other node.",
                         "In 2.9 s it did not send its only peer a Digest.").expected("a Digest every second", "none").in(met.trace())
                         .overdue(0, Duration.ofMillis(2_900).toNanos(), "n0 sent n1 no Digest");
             }
@@ -134,13 +134,15 @@ public final class AntiEntropyExercise implements Exercise {
             String who = met.wasCalled() ? "n1 sent your node its digest" : "Your node sent n1 its digest, and n1 answered with Items";
             Predicate<Event> request = received(0, met.wasCalled() ? "Digest" : "Items");
             if (!met.owed().isEmpty()) {
-                var wrong = broken("The other node still lacks something.", who + ". 0.4 s later n1 has not been sent what it lacked of "
+                var wrong = broken("other-node-still-lacks-something", "The other node still lacks something.",
+                        who + ". 0.4 s later n1 has not been sent what it lacked of "
                         + met.owed() + ".")
                         .expected("items of " + met.owed(), "none").in(met.trace());
                 throw endingAt(wrong, request, "n1 needed n0's items of " + met.owed() + ", and did not get them.");
             }
             if (!met.missed().isEmpty()) {
-                var wrong = broken("Your node still lacks something.", who + ". 0.4 s later your node does not have the newest of "
+                var wrong = broken("node-still-lacks-something", "Your node still lacks something.",
+                        who + ". 0.4 s later your node does not have the newest of "
                         + met.missed() + ".")
                         .expected("the newest of " + met.missed(), "something older, or nothing").in(met.trace());
                 wrong = showing(showing(wrong, request, 1, "n0 needed n1's items of " + met.missed() + "."), received(0, "Items"), 1, "");
@@ -148,7 +150,7 @@ public final class AntiEntropyExercise implements Exercise {
                         "The exchange was over, and n0 lacked the newest item of this key.");
             }
             if (!met.undone().isEmpty()) {
-                var wrong = broken("An old item has replaced a newer one.",
+                var wrong = broken("old-item-replaced-newer-one", "An old item has replaced a newer one.",
                         "While n1's Items were on their way, a client wrote " + met.undone()
                         + " at your node. The Items hold something older, and your node replaced the newer item with it.")
                         .expected("the newest of " + met.undone(), "what n1 sent").in(met.trace());
@@ -179,14 +181,14 @@ public final class AntiEntropyExercise implements Exercise {
                 if (story.fate() == Fate.AGAIN) trial.saw("a value that is replaced");
                 if (story.fate() == Fate.REVIVED) trial.saw("a value after a deletion");
                 int node = town.differs(story.key(), story.last());
-                if (node >= 0) throw wrong("An old value has won.", town, story, node);
+                if (node >= 0) throw wrong("old-value-won", "An old value has won.", town, story, node);
             }
         });
     }
 
-    private static Violation wrong(String headline, Town town, Story story, int node) {
+    private static Violation wrong(String id, String headline, Town town, Story story, int node) {
         Event write = town.written(story);
-        var wrong = broken(headline, "At " + Times.text(write.time()) + " a client " + (story.last() == null ? "deleted " + story.key()
+        var wrong = broken(id, headline, "At " + Times.text(write.time()) + " a client " + (story.last() == null ? "deleted " + story.key()
                 : "set " + story.key() + " to " + story.last()) + " at " + write.node() + ". At "
                 + Times.text(Town.END.toNanos()) + " n" + node + " says " + town.said(node, story.key()) + ".")
                 .expected(story.last(), town.said(node, story.key())).in(town.trace(), write);
@@ -211,7 +213,7 @@ public final class AntiEntropyExercise implements Exercise {
                 if (story.fate() != Fate.DELETED) continue;
                 trial.saw("a deletion");
                 int node = town.differs(story.key(), null);
-                if (node >= 0) throw wrong("What was deleted is back.", town, story, node);
+                if (node >= 0) throw wrong("what-deleted-back", "What was deleted is back.", town, story, node);
             }
         });
     }
@@ -234,7 +236,8 @@ public final class AntiEntropyExercise implements Exercise {
                 int node = town.differs(story.key(), first);
                 if (first != null && node < 0) continue;
                 Event write = town.written(story);
-                var wrong = broken("The copies differ forever.", "At " + Times.text(write.time()) + " two clients wrote " + story.key()
+                var wrong = broken("copies-differ-forever", "The copies differ forever.",
+                        "At " + Times.text(write.time()) + " two clients wrote " + story.key()
                         + " at two nodes. Half a minute later n0 "
                         + "says " + town.said(0, story.key()) + (node < 0 ? "." : ", and n" + node + " says "
                                 + town.said(node, story.key()) + "."))
@@ -260,7 +263,8 @@ public final class AntiEntropyExercise implements Exercise {
         trials.ifNever("did one of your nodes call another").each(trial -> {
             var met = Encounter.of(trial);
             if (!met.surplus().isEmpty()) {
-                var wrong = broken("Items are sent that no node needs.", "Your node knew which versions n1 has, and sent it items of "
+                var wrong = broken("items-sent-no-node-needs", "Items are sent that no node needs.",
+                        "Your node knew which versions n1 has, and sent it items of "
                         + met.surplus() + ", which n1 has in the same version or a later one.")
                         .expected("only newer items", "items of " + met.surplus()).in(met.trace());
                 throw endingAt(wrong, sent(0, "Items").and(naming(met.surplus().getFirst())),
@@ -270,7 +274,8 @@ public final class AntiEntropyExercise implements Exercise {
             if (town.trace().events().stream().anyMatch(e -> e.type().equals("Digest"))) trial.acted();
             Event sent = town.needless();
             if (sent == null) return;
-            throw broken("Items are sent that no node needs.", "The last write was at " + Times.text(town.lastWrite().toNanos()) + ". At "
+            throw broken("items-sent-no-node-needs", "Items are sent that no node needs.",
+                    "The last write was at " + Times.text(town.lastWrite().toNanos()) + ". At "
                     + Times.text(sent.time()) + " " + sent.node() + " still sends " + sent.to() + " Items.").expected("no Items",
                             "Items")
                     .in(town.trace(), sent)
@@ -301,7 +306,8 @@ public final class AntiEntropyExercise implements Exercise {
             var criers = crowd.criers();
             if (!criers.isEmpty()) {
                 Event call = criers.get(criers.firstKey());
-                throw broken("One node calls all the others.", "At " + Times.text(call.time()) + " " + call.node()
+                throw broken("one-node-calls-all-others", "One node calls all the others.",
+                        "At " + Times.text(call.time()) + " " + call.node()
                         + " has called more than half of " + Crowd.NODES + " nodes within a second. If all do so, twice the nodes send "
                         + "four times the messages.")
                         .expected("a call a second", "more than " + Crowd.NODES / 2).in(crowd.trace(), call)
@@ -310,7 +316,7 @@ public final class AntiEntropyExercise implements Exercise {
             var rushes = crowd.rushes();
             if (rushes.size() > Crowd.ROUNDS / 2) {
                 Event call = rushes.get(rushes.lastKey());
-                var wrong = broken("All nodes call the same one.",
+                var wrong = broken("all-nodes-call-same-one", "All nodes call the same one.",
                         "In " + rushes.size() + " of " + Crowd.ROUNDS + " seconds more than half of "
                         + Crowd.NODES + " nodes call the same one; at " + Times.text(call.time()) + " that is " + call.to() + ".")
                         .expected("calls that spread", "a rush").in(crowd.trace(), call);
@@ -321,7 +327,8 @@ public final class AntiEntropyExercise implements Exercise {
                     + " of " + Crowd.ROUNDS + " rounds; the limit is " + Crowd.ROUNDS / 2 + ".");
             if (crowd.know() >= Crowd.NODES) return;
             if (crowd.isEndless()) throw Town.cutShort(crowd.trace());
-            var wrong = broken("The news spreads too slowly.", "A client told n0 something. " + Crowd.ROUNDS + " rounds later "
+            var wrong = broken("news-spreads-too-slowly", "The news spreads too slowly.",
+                    "A client told n0 something. " + Crowd.ROUNDS + " rounds later "
                     + crowd.know() + " of " + Crowd.NODES + " nodes have it.").expected(Crowd.NODES, crowd.know()).in(crowd.trace());
             throw showing(showing(wrong, received(0, "Write"), 1, "This is the news."), sent(0, "Digest"), 4, "")
                     .overdue(0, crowd.trace().end(), "the news reached only " + crowd.know() + " of " + Crowd.NODES + " nodes");

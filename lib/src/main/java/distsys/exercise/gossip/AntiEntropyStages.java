@@ -86,7 +86,8 @@ final class AntiEntropyStages {
             for (int node = 0; node < NODES; node++) questions.add(new Question(ofMillis(ROUNDS * 1_000 + 500), node, new Sync.Read(KEY)));
             Interview run = run(trial, questions);
             for (Question read : questions.subList(1, questions.size())) {
-                expect(run, read, "tea", "The value does not spread.", "A client wrote tea at n0, and " + ROUNDS + " rounds passed.");
+                expect(run, read, "tea", "value-not-spread", "The value does not spread.",
+                        "A client wrote tea at n0, and " + ROUNDS + " rounds passed.");
             }
         });
     }
@@ -138,7 +139,8 @@ final class AntiEntropyStages {
         }
         Interview run = run(trial, questions);
         for (int i = 0; i < steps.length; i++) {
-            expect(run, questions.get(2 * i + 1), steps[i].value(), "Your node keeps the wrong value.", steps[i].meaning());
+            expect(run, questions.get(2 * i + 1), steps[i].value(), "node-keeps-wrong-value", "Your node keeps the wrong value.",
+                    steps[i].meaning());
         }
     }
 
@@ -149,16 +151,16 @@ final class AntiEntropyStages {
         return run;
     }
 
-    private static void expect(Interview run, Question read, String value, String headline, String before) {
+    private static void expect(Interview run, Question read, String value, String id, String headline, String before) {
         String detail = before + " Then a read at n" + read.node();
         for (Answer answer : run.answers()) {
             if (answer.from().index() != read.node() || answer.heard() == null || answer.heard().time() < read.at().toNanos()) continue;
             if (!(answer.said() instanceof Sync.Answer(Object got))) continue;
             if (Objects.equals(value, got)) return;
-            var wrong = broken(headline, detail + " returned " + got + ".").expected(value, got).upTo(run.trace(), answer.heard());
+            var wrong = broken(id, headline, detail + " returned " + got + ".").expected(value, got).upTo(run.trace(), answer.heard());
             throw explained(wrong, read.node(), before);
         }
-        throw broken("A read is not answered.", detail + " got no Answer.").in(run.trace())
+        throw broken("read-not-answered", "A read is not answered.", detail + " got no Answer.").in(run.trace())
                 .expected(value, "no Answer").overdue(read.at().toNanos(), run.trace().end(), "the read got no Answer");
     }
 

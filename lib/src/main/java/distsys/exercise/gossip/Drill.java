@@ -113,20 +113,21 @@ final class Drill {
             String both = "Your node was given " + key + " as " + words(own) + ". Another node has " + words(other) + ". ";
             String held = "For " + key + ", n0 had " + words(own) + ", and n1 had " + words(other) + ". ";
             if (own.isNewerThan(other) && !sent.contains(key)) {
-                var wrong = broken("A newer item is not sent.",
+                var wrong = broken("newer-item-not-sent", "A newer item is not sent.",
                         both + "The answer to its digest does not contain " + key + ".").in(run.trace())
                         .expected("the item of " + key, "none");
                 throw endingAt(wrong, received(0, "Digest"), held + "n0 did not send it.");
             }
             if (other.isNewerThan(own) != wanted.contains(key)) {
-                var wrong = broken("The wrong keys are wanted.", both + "The answer to its digest " + (wanted.contains(key) ? "asks"
+                var wrong = broken("wrong-keys-wanted", "The wrong keys are wanted.",
+                        both + "The answer to its digest " + (wanted.contains(key) ? "asks"
                         : "does not ask") + " for " + key + ".").in(run.trace())
                         .expected(request(other.isNewerThan(own)), request(wanted.contains(key)));
                 throw endingAt(wrong, received(0, "Digest"), held + "n0 sent " + wrong.got() + " for it.");
             }
             Version newest = (other.isNewerThan(own) ? other : own).version();
             if (newest.equals(kept.get(key))) continue;
-            var wrong = broken("Your node's digest does not name the newer item.",
+            var wrong = broken("node-digest-not-name", "Your node's digest does not name the newer item.",
                     both + "It sends this item, and then your node calls it.")
                     .expected(words(newest), words(kept.get(key))).in(run.trace());
             throw endingAt(showing(wrong, received(0, "Items"), 2, ""), sent(0, "Digest"),
@@ -152,7 +153,7 @@ final class Drill {
             Item old = had.get(write.key());
             Version now = kept.get(write.key());
             if (now != null && now.by().index() == 0 && item(null, now).isNewerThan(old)) continue;
-            var wrong = broken("A write has no version of its own.", "Of the key “" + write.key() + "” n0 had "
+            var wrong = broken("write-no-version-own", "A write has no version of its own.", "Of the key “" + write.key() + "” n0 had "
                     + (old == null ? "no item" : words(old)) + ". A client "
                     + (write.value() == null ? "deleted it" : "set it to " + write.value())
                     + ", and then n0 sent its digest.").expected("a new version by n0", words(now)).in(run.trace());
@@ -163,7 +164,7 @@ final class Drill {
             for (Sync.Write write : writes) {
                 Item sent = answer.items().get(write.key());
                 if (sent == null || Objects.equals(sent.value(), write.value())) continue;
-                var wrong = broken("An item does not hold what was written.",
+                var wrong = broken("item-not-hold-what-written", "An item does not hold what was written.",
                         "A client wrote the key “" + write.key() + "” at n0, which then "
                         + "sent its item to another node.").expected(words(item(write.value(), sent.version())), words(sent))
                         .in(run.trace());
@@ -180,7 +181,7 @@ final class Drill {
             for (NodeId other : trace.nodes()) {
                 boolean isCalled = calls.stream().anyMatch(e -> e.node().equals(node) && e.to().equals(other));
                 if (isCalled != node.equals(other)) continue;
-                var wrong = broken(isCalled ? "Your node calls itself." : "A node is never called.",
+                var wrong = broken("wrong-peer", isCalled ? "Your node calls itself." : "A node is never called.",
                         FEW + " nodes ran for " + ROUNDS + " s, and "
                         + node + (isCalled ? " sent itself a Digest." : " never sent " + other + " a Digest.")).in(trace)
                         .expected("calls to all other nodes", (isCalled ? "a call to " : "no call to ") + other);
@@ -195,13 +196,15 @@ final class Drill {
         Trace trace = callsEach(trial);
         List<NodeId> called = trace.events().stream().filter(sent(0, "Digest")).map(Event::to).toList();
         if (called.size() > ROUNDS) {
-            var wrong = broken("Your node calls too many peers.", "n0 sent " + called.size() + " digests in " + ROUNDS + " rounds.")
+            var wrong = broken("node-calls-too-many-peers", "Your node calls too many peers.",
+                    "n0 sent " + called.size() + " digests in " + ROUNDS + " rounds.")
                     .expected("at most " + ROUNDS, called.size()).in(trace);
             throw Exchanges.calls(wrong, 0, wrong.detail());
         }
         for (int period = 1; period <= FEW && period < called.size(); period++) {
             if (!called.subList(period, called.size()).equals(called.subList(0, called.size() - period))) continue;
-            var wrong = broken("The calls are not random.", "n0 called " + called.subList(0, period) + " over and over.")
+            var wrong = broken("calls-not-random", "The calls are not random.",
+                    "n0 called " + called.subList(0, period) + " over and over.")
                     .expected("a random peer in each round", "a fixed order").in(trace);
             throw Exchanges.calls(wrong, 0, wrong.detail());
         }
@@ -224,14 +227,15 @@ final class Drill {
         if (theirs != null) digest.put(key, theirs);
         Heard run = tell(trial, List.of(new Sync.Items(mine, List.of()), new Sync.Digest(digest)));
         if (run.digest() != null && !own.version().equals(run.digest().get(key))) {
-            var wrong = broken("A digest is incomplete.", "For " + key + ", n0 had received " + words(own) + ".")
+            var wrong = broken("digest-incomplete", "A digest is incomplete.", "For " + key + ", n0 had received " + words(own) + ".")
                     .expected(words(own.version()), words(run.digest().get(key))).in(run.trace());
             throw endingAt(wrong, sent(0, "Digest"), "For " + key + ", n0 announced " + wrong.got() + ".");
         }
         List<String> due = theirs == null || own.version().compareTo(theirs) > 0 ? List.of(key) : List.of();
         List<String> got = run.answers().stream().flatMap(answer -> answer.items().keySet().stream()).distinct().toList();
         if (got.equals(due)) return;
-        var wrong = broken("Your node sends the wrong items.", "For " + key + ", n0 had " + words(own) + ", and n1's digest had "
+        var wrong = broken("node-sends-wrong-items", "Your node sends the wrong items.",
+                "For " + key + ", n0 had " + words(own) + ", and n1's digest had "
                 + words(theirs) + ". They agreed on food.").expected(due, got).in(run.trace());
         throw endingAt(showing(wrong, sent(0, "Items"), 2, ""), received(0, "Digest"),
                 due.isEmpty() ? "n1 needed no item." : "n1 needed the item of " + key + ", and no other.");
@@ -242,7 +246,7 @@ final class Drill {
         var items = new TreeMap<>(Map.of(AntiEntropyStages.KEY, item("tea", version(1, 1))));
         Heard run = tell(trial, List.of(new Sync.Items(items, List.of())));
         if (run.answers().stream().noneMatch(answer -> answer.items().isEmpty() && answer.wanted().isEmpty())) return;
-        var wrong = broken("Your node sends empty Items.", "n1 sent it an item, and asked for nothing.")
+        var wrong = broken("node-sends-empty-items", "Your node sends empty Items.", "n1 sent it an item, and asked for nothing.")
                 .expected("no reply", "Items with both parts empty").in(run.trace());
         throw endingAt(wrong, sent(0, "Items"), "n1 had asked for nothing.");
     }

@@ -79,7 +79,8 @@ final class Endurance {
         Heard run = tell(trial, Duration.ofMillis(2_100), all, nothing, nothing);
         twice(run, answer -> answer.items().keySet(), "Your node was given " + KEYS + " items. Then n1 sent it an empty digest");
         if (run.last != null && !run.last.versions().equals(versions)) {
-            var wrong = broken("A digest is incomplete.", "Your node was given " + KEYS + " items, and then it called n1.")
+            var wrong = broken("digest-incomplete", "A digest is incomplete.",
+                    "Your node was given " + KEYS + " items, and then it called n1.")
                     .expected(KEYS + " keys", run.last.versions().size()).in(run.trace);
             throw endingAt(wrong, sent(0, "Digest"), "n0 had been given " + KEYS + " items.");
         }
@@ -93,7 +94,8 @@ final class Endurance {
         long named = run.answers.stream().mapToLong(answer -> Set.copyOf(keys.apply(answer)).size()).sum();
         if (named >= 2 * KEYS) return;
         Event repeated = Find.last(run.trace, received(0, "Digest").or(received(0, "Items")));
-        var wrong = broken("An answer is incomplete or missing.", what + ", and did so again, as if the answer had been lost.")
+        var wrong = broken("answer-incomplete-or-missing", "An answer is incomplete or missing.",
+                what + ", and did so again, as if the answer had been lost.")
                 .expected(KEYS + " keys in each of the two answers", named + " keys in all").in(run.trace);
         throw endingAt(wrong, e -> e.equals(repeated), "Each of the two requests needed " + KEYS + " keys; they got " + named + " in all.");
     }
@@ -107,13 +109,14 @@ final class Endurance {
         String story = "A client deleted “mine” at your node, and n1 sent it a death certificate for “theirs”. Then nothing happened for "
                 + "more than an hour.";
         if (run.lastCall.compareTo(LONG.minusSeconds(3)) < 0) {
-            throw broken("Your node has stopped calling.", story)
+            throw broken("node-stopped-calling", "Your node has stopped calling.", story)
                     .expected("a Digest every second", "the last one at " + run.lastCall.toSeconds() + " s").in(run.trace)
                     .overdue(run.lastCall.toNanos(), LONG.toNanos(), "n0 sent no Digest");
         }
         if (run.last.versions().keySet().containsAll(List.of("mine", "theirs"))) return;
         Predicate<Event> complete = naming("mine").and(naming("theirs"));
-        var wrong = broken("A death certificate is gone.", story + " A node that was cut off may still have the old value.")
+        var wrong = broken("death-certificate-gone", "A death certificate is gone.",
+                story + " A node that was cut off may still have the old value.")
                 .expected("both keys in the digest", run.last.versions().keySet()).in(run.trace)
                 .because(Find.last(run.trace, received(0, "Write")), "This deleted the key.")
                 .because(Find.last(run.trace, sent(0, "Digest").and(complete)), "");
@@ -132,7 +135,7 @@ final class Endurance {
         var reached = new HashSet<>(called);
         for (int peer = 1; peer < NODES; peer++) {
             if (reached.contains(peer)) continue;
-            var wrong = broken("A node is never called.",
+            var wrong = broken("node-never-called", "A node is never called.",
                     "Of " + NODES + " nodes, n0 did not send n" + peer + " a Digest in " + ROUNDS + " s.")
                     .in(trace)
                     .expected("calls to all other nodes", "no call to n" + peer);
@@ -141,7 +144,7 @@ final class Endurance {
         // A walk around the ring takes the same step each time, except where it passes its own node.
         long steps = IntStream.range(1, called.size()).map(i -> Math.floorMod(called.get(i) - called.get(i - 1), NODES)).distinct().count();
         if (steps > 3) return;
-        var wrong = broken("The calls are not random.", "n0 calls the other nodes in a fixed order, which begins with "
+        var wrong = broken("calls-not-random", "The calls are not random.", "n0 calls the other nodes in a fixed order, which begins with "
                 + called.subList(0, 5) + ".").expected("a node chosen at random in each round", "a fixed order").in(trace);
         throw Exchanges.calls(wrong, 0, "The later calls followed a fixed order, too.");
     }

@@ -164,7 +164,8 @@ final class Town {
 
     /** The grader has hints for this headline. */
     static Violation cutShort(Trace trace) {
-        return Violation.broken("The run had too many events to finish.", "Your nodes kept sending messages or setting timers, "
+        return Violation.broken("too-many-events", "The run had too many events to finish.",
+                "Your nodes kept sending messages or setting timers, "
                 + "and the check stopped before the client could read the values.").beginning(trace, 200);
     }
 

@@ -84,7 +84,8 @@ public final class AtomicViewExercise implements Exercise {
             if (pages.cut) trial.saw("a cut");
             for (Seen s : pages.seen) {
                 if (s.write() != null && (!s.write().key().equals(s.key()) || !pages.isReal(s.write()))) {
-                    throw broken("This was never written.", s.server() + " was asked for " + s.key() + " at " + Times.text(s.asked())
+                    throw broken("never-written", "This was never written.",
+                            s.server() + " was asked for " + s.key() + " at " + Times.text(s.asked())
                             + ", and answered " + s.write() + "." + pages.setting).upTo(pages.trace, pages.event(s));
                 }
                 if (s.because() == null || s.answered() == null) continue;
@@ -92,7 +93,8 @@ public final class AtomicViewExercise implements Exercise {
                 if (!s.isTorn()) continue;
                 Write known = s.because();
                 String got = s.write() == null ? "nothing" : "the write of transaction " + s.write().transaction();
-                var torn = broken("Half of a transaction was seen.", "Transaction " + known.transaction() + " wrote "
+                var torn = broken("half-transaction-seen", "Half of a transaction was seen.",
+                        "Transaction " + known.transaction() + " wrote "
                         + keys(known) + ". A reader had seen its write of " + known.key() + ". At "
                         + Times.text(s.asked()) + " it asked " + s.server() + " for " + s.key() + ", and got " + got + "."
                         + pages.setting)
@@ -124,7 +126,8 @@ public final class AtomicViewExercise implements Exercise {
             Event read = wrong.read();
             var asked = read.message();
             String headline = wrong.times() == 0 ? "A read was not answered." : "A read was answered more than once.";
-            throw broken(headline, read.node() + " was asked for " + asked.text("key") + " at " + Times.text(read.time())
+            throw broken("not-answered-once", headline,
+                    read.node() + " was asked for " + asked.text("key") + " at " + Times.text(read.time())
                     + (asked.number("atLeast") == 0 ? "" : ", of transaction " + asked.number("atLeast") + " or a later one")
                     + ". read(…) has to call answer(…) once before it returns, with what is here." + pages.setting)
                     .upTo(pages.trace, read);
@@ -153,7 +156,8 @@ public final class AtomicViewExercise implements Exercise {
                 int latest = pages.last.getOrDefault(h.key(), 0), shown = h.write() == null ? 0 : h.write().transaction();
                 if (shown == latest) continue;
                 String got = shown == 0 ? "nothing" : "the write of transaction " + shown;
-                var stale = broken("The latest write is not shown.", "All messages had arrived, and " + h.server() + " still showed " + got
+                var stale = broken("latest-write-not-shown", "The latest write is not shown.",
+                        "All messages had arrived, and " + h.server() + " still showed " + got
                         + " for " + h.key() + "." + pages.setting)
                         .expected(latest == 0 ? "nothing" : "the write of transaction " + latest, got).in(pages.trace);
                 Event answer = pages.trace.events().reversed().stream().filter(e -> h.server().equals(e.node())
@@ -162,7 +166,7 @@ public final class AtomicViewExercise implements Exercise {
                 throw Pages.withArrivals(stale, pages.trace.events().getLast(), h.server(), t -> t == latest);
             }
             if (pages.held.size() == pages.due) return;
-            throw broken("A server does not answer.", "When all messages had arrived, " + pages.held.size() + " of "
+            throw broken("server-not-answer", "A server does not answer.", "When all messages had arrived, " + pages.held.size() + " of "
                     + pages.due + " reads were answered." + pages.setting).in(pages.trace);
         });
     }

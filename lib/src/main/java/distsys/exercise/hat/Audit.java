@@ -75,13 +75,14 @@ final class Audit {
             String asked = "n" + request.server + " was asked for " + read.key() + ", with atLeast " + read.atLeast() + ". ";
             if (replies.size() != 1 || !answers.hasNext()) {
                 List<Event> marked = replies.isEmpty() ? during(request, trace, Kind.DELIVER, "Read") : replies;
-                throw broken("A read was not answered exactly once.", asked + "read(…) must answer the reader before it returns.")
+                throw broken("read-not-answered-exactly-once", "A read was not answered exactly once.",
+                        asked + "read(…) must answer the reader before it returns.")
                         .expected("1 answer", replies.size()).in(trace, marked.toArray(Event[]::new));
             }
             Write got = answers.next().write();
             if (Objects.equals(got, request.expected)) continue;
             boolean early = got != null && (request.expected == null || got.transaction() > request.expected.transaction());
-            Violation wrong = broken(early ? "A write was shown too early." : "A read missed the write that was due.",
+            Violation wrong = broken("wrong-visibility", early ? "A write was shown too early." : "A read missed the write that was due.",
                     asked + request.reason).expected(words(request.expected), words(got)).upTo(trace, replies.getFirst());
             throw Pages.withArrivals(wrong, replies.getFirst(), NodeId.of(request.server), _ -> true);
         }

@@ -64,7 +64,7 @@ public final class HuntExercise implements Exercise {
             Hunter hunter = trial.make();
             for (Example example : Examples.kept()) {
                 if (keeps(hunter, example)) continue;
-                throw broken(FALSE_ALARM, "This run is written by hand, and keeps all promises."
+                throw broken("correct-run-rejected", FALSE_ALARM, "This run is written by hand, and keeps all promises."
                         + listed(example.stays(), example.waiting())).expected(true, false);
             }
         });
@@ -94,7 +94,8 @@ public final class HuntExercise implements Exercise {
             for (Example example : Examples.broken()) {
                 if (!keeps(hunter, example)) continue;
                 Breach fault = fault(example.stays(), example.waiting());
-                throw broken(fault.headline, fault.detail + " This run is written by hand." + listed(example.stays(), example.waiting()))
+                throw broken("fault-unnoticed",
+                        fault.headline, fault.detail + " This run is written by hand." + listed(example.stays(), example.waiting()))
                         .expected(false, true);
             }
         });
@@ -179,7 +180,7 @@ public final class HuntExercise implements Exercise {
         for (int run = 0; run < RUNS; run++) {
             Seen seen = run(trial, hunter, run, service);
             if (hunter.keeps(seen.stays, seen.waiting)) continue;
-            throw broken(FALSE_ALARM, told(seen) + " The server kept all its promises, but keeps(…) returned false."
+            throw broken("correct-run-rejected", FALSE_ALARM, told(seen) + " The server kept all its promises, but keeps(…) returned false."
                     + listed(seen.stays, seen.waiting)).in(seen.trace);
         }
     }
@@ -195,10 +196,12 @@ public final class HuntExercise implements Exercise {
                 if (missed == null || seen.trace.total() < missed.trace.total()) missed = seen;
             }
             if (missed == null) {
-                throw broken("Your plans do not trigger the fault.", "This server is faulty, but it kept all its promises in the " + RUNS
+                throw broken("plans-not-trigger-fault", "Your plans do not trigger the fault.",
+                        "This server is faulty, but it kept all its promises in the " + RUNS
                         + " runs that you planned.");
             }
-            throw broken("A broken promise goes unnoticed.", told(missed) + " " + fault(missed.stays, missed.waiting).detail
+            throw broken("broken-promise-goes-unnoticed", "A broken promise goes unnoticed.",
+                    told(missed) + " " + fault(missed.stays, missed.waiting).detail
                     + " But keeps(…) returned true.").in(missed.trace);
         });
     }

@@ -83,7 +83,7 @@ final class ManyIds {
             if (first == null || first.request() == asked) return;
             String detail = String.format(Locale.ROOT, "n0 restarted after every %,d ids. It gave out %s as id number %,d, and again as id "
                     + "number %,d.", Script.MOST, id, first.request(), asked);
-            var found = broken("Among very many ids, two are equal.", detail).expected("another id", id);
+            var found = broken("among-very-many-ids", "Among very many ids, two are equal.", detail).expected("another id", id);
             collision = new Excerpt(members().getFirst(), id(), ONE_WAY.toNanos()).explain(found, first, latest);
         }
     }

@@ -101,7 +101,8 @@ public final class UniqueIdsExercise implements Exercise {
     private static void apart(Issuing issuing) {
         Issuing.Twice twice = issuing.twiceByTwo();
         if (twice == null) return;
-        var found = broken("After many crashes, two machines gave out the same id.", twice.first().node() + " gave out " + twice.id()
+        var found = broken("after-many-crashes-two", "After many crashes, two machines gave out the same id.",
+                twice.first().node() + " gave out " + twice.id()
                 + " after start number " + issuing.starts(twice.first()) + ", and " + twice.second().node()
                 + " gave it out after start number " + issuing.starts(twice.second()) + ".").expected("another id", twice.id());
         throw new IdStory(issuing).repeated(found, twice);
@@ -142,7 +143,8 @@ public final class UniqueIdsExercise implements Exercise {
         Issuing.Twice twice = issuing.twiceByOne();
         if (twice == null) return;
         int first = issuing.idsOfLife(twice.first()), second = issuing.idsOfLife(twice.second());
-        var found = broken(first == second ? "Two lives of a machine gave out the same ids." : "One life ran into the ids of another.",
+        var found = broken("ids-repeated",
+                first == second ? "Two lives of a machine gave out the same ids." : "One life ran into the ids of another.",
                 twice.second().node() + " gave out " + twice.id() + " at " + Times.text(twice.first().time()) + ", as id number " + first
                 + " after start number " + issuing.starts(twice.first()) + ", and again at " + Times.text(twice.second().time())
                 + ", as id number " + second + " after start number " + issuing.starts(twice.second()) + ".")
@@ -189,7 +191,8 @@ public final class UniqueIdsExercise implements Exercise {
     private static void rewound(Issuing issuing) {
         Issuing.Twice twice = issuing.twiceByOne();
         if (twice == null) return;
-        var found = broken("When its clock showed the same time again, a machine repeated an id.", twice.second().node() + " gave out "
+        var found = broken("when-clock-showed-same", "When its clock showed the same time again, a machine repeated an id.",
+                twice.second().node() + " gave out "
                 + twice.id() + " at " + Times.text(twice.first().time()) + ", as id number " + issuing.idsOfLife(twice.first())
                 + " after start number " + issuing.starts(twice.first()) + ", and again at " + Times.text(twice.second().time())
                 + ", as id number " + issuing.idsOfLife(twice.second()) + " after start number " + issuing.starts(twice.second()) + ".")
@@ -228,7 +231,7 @@ public final class UniqueIdsExercise implements Exercise {
     }
 
     private static Violation noId(Event wish) {
-        return broken("No id was given.", wish.from() + " asked " + wish.node() + " for an id at " + Times.text(wish.time())
+        return broken("no-id-given", "No id was given.", wish.from() + " asked " + wish.node() + " for an id at " + Times.text(wish.time())
                 + " and got none: nextId() returned null.").expected("an id", "none");
     }
 
@@ -262,7 +265,8 @@ public final class UniqueIdsExercise implements Exercise {
     }
 
     private static Violation tooOften(Issuing.Waste waste) {
-        return broken("The disk is synced too often.", "By " + Times.text(waste.sync().time()) + " " + waste.sync().node()
+        return broken("disk-synced-too-often", "The disk is synced too often.",
+                "By " + Times.text(waste.sync().time()) + " " + waste.sync().node()
                 + " had started " + Plural.of(waste.starts(), "time") + ", given out " + Plural.of(waste.ids(), "id")
                 + ", and synced its disk " + Plural.of(waste.syncs(), "time") + ".")
                 .expected("at most " + Plural.of(waste.allowed(), "sync"), waste.syncs());
@@ -288,7 +292,7 @@ public final class UniqueIdsExercise implements Exercise {
             for (int i = 0; i < Math.min(given.size(), again.size()); i++) {
                 String id = Issuing.id(given.get(i)), other = Issuing.id(again.get(i));
                 if (id.equals(other)) continue;
-                throw broken("The same run gave other ids.", given.get(i).node() + " gave out " + id + " at "
+                throw broken("same-run-gave-other-ids", "The same run gave other ids.", given.get(i).node() + " gave out " + id + " at "
                         + Times.text(given.get(i).time()) + ", and " + other + " when the same run was made again.")
                         .expected(id, other).upTo(first.trace(), given.get(i))
                         .because(given.get(i), "When the same run was made again, this step gave out another id.");
@@ -309,7 +313,8 @@ public final class UniqueIdsExercise implements Exercise {
 
     private static Violation told(Issuing issuing, Issuing.Twice twice) {
         String first = twice.first().node().name(), second = twice.second().node().name();
-        var found = broken("An id was given out twice.", first + " gave out " + twice.id() + " at " + Times.text(twice.first().time())
+        var found = broken("id-given-out-twice", "An id was given out twice.",
+                first + " gave out " + twice.id() + " at " + Times.text(twice.first().time())
                 + ", and " + (first.equals(second) ? "again" : second + " gave it out")
                 + " at " + Times.text(twice.second().time()) + ".").expected("another id", twice.id());
         return new IdStory(issuing).repeated(found, twice);

@@ -127,7 +127,8 @@ final class Drill {
         var trace = drill.run(trial).trace();
         for (Event e : trace.ofKind(Kind.SEND)) {
             if (e.time() < told || !e.type().equals("Add")) continue;
-            throw broken("More was told than had changed.", "A page was crawled again with the same text, and at " + Times.text(e.time())
+            throw broken("more-told-than-had-changed", "More was told than had changed.",
+                    "A page was crawled again with the same text, and at " + Times.text(e.time())
                     + " " + e.node() + " told a delta.").upTo(trace, e);
         }
     }
@@ -174,7 +175,8 @@ final class Drill {
             if (!(answer.said() instanceof Count(int number, _, int count))) continue;
             Expected right = expected.get(number);
             if (right == null || right.count == count) continue;
-            Violation wrong = broken("A word is counted wrongly.", circumstances + " At " + Times.text(answer.heard().time()) + " “"
+            Violation wrong = broken("word-counted-wrongly", "A word is counted wrongly.",
+                    circumstances + " At " + Times.text(answer.heard().time()) + " “"
                     + right.word + "” occurs " + Plural.of(right.count, "time") + ", and " + answer.from() + " said " + count + ".")
                     .expected(right.count, count).upTo(run.trace(), answer.heard());
             throw explained(wrong, right.word);

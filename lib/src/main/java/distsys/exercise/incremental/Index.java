@@ -154,7 +154,8 @@ final class Index {
         List<Event> told = told();
         int changes = changes();
         if (told.size() <= changes) return;
-        throw broken("More was told than had changed.", "Over all pages and versions, a word's number changed "
+        throw broken("more-told-than-had-changed", "More was told than had changed.",
+                "Over all pages and versions, a word's number changed "
                 + Plural.of(changes, "time") + ", and the machines told " + Plural.of(told.size(), "delta") + ".")
                 .expected(changes, told.size()).upTo(trace, told.getLast())
                 .because(Find.first(told, add -> add.payload().contains("by=0,")), "A delta of 0 changes no count.");
@@ -164,10 +165,11 @@ final class Index {
         var texts = new ArrayList<String>();
         newest.forEach((url, page) -> texts.add(url + " has " + (page.text().isEmpty() ? "no words" : page.words())));
         String detail = "At the end " + String.join(", ", texts) + ". So “" + word + "” occurs " + Plural.of(right, "time") + ", and ";
-        if (count == null) return broken("A word has no count.", detail + "no machine said how often.").in(trace);
+        if (count == null) return broken("word-no-count", "A word has no count.", detail + "no machine said how often.").in(trace);
         Event answer = trace.events().stream().filter(e -> e.kind() == Kind.SEND && e.type().equals("Count")
                 && e.message().has("word") && e.message().text("word").equals(word)).findFirst().orElseThrow();
-        Violation wrong = broken("A word is counted wrongly.", detail + answer.node() + " said " + count + "." + sameTicket(word))
+        Violation wrong = broken("word-counted-wrongly", "A word is counted wrongly.",
+                detail + answer.node() + " said " + count + "." + sameTicket(word))
                 .expected(right, count).upTo(trace, answer);
         return withArrivals(wrong, word);
     }

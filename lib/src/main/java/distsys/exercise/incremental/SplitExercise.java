@@ -48,11 +48,13 @@ public final class SplitExercise implements Exercise {
             Object answer = trial.make().apply(List.copyOf(requests));
             String given = "In sorted order, the requests are " + requests.stream().sorted().toList() + ".";
             if (!(answer instanceof String cut) || !requests.contains(cut)) {
-                throw broken("The cut is not one of the names.", given).expected("one of these names", String.valueOf(answer));
+                throw broken("cut-not-one-names", "The cut is not one of the names.",
+                        given).expected("one of these names", String.valueOf(answer));
             }
             String best = Collections.min(requests, Comparator.comparingLong(name -> busier(requests, name)));
             if (busier(requests, cut) == busier(requests, best)) return;
-            throw broken("One master is busier than it need be.", given + division(requests, cut) + division(requests, best))
+            throw broken("one-master-busier-than-need", "One master is busier than it need be.",
+                    given + division(requests, cut) + division(requests, best))
                     .expected(busier(requests, best) + " at the busier master", busier(requests, cut));
         });
     }

@@ -54,14 +54,14 @@ final class Claims {
         if (run.isEndless()) {
             String detail = String.format(Locale.ROOT, "The run was stopped after %,d events, at %s. Here is how it begins.",
                     run.trace().total(), Times.text(run.trace().end()));
-            throw broken("The servers never stop sending.", detail).beginning(run.trace(), BEGINNING);
+            throw broken("servers-never-stop-sending", "The servers never stop sending.", detail).beginning(run.trace(), BEGINNING);
         }
         for (Customer customer : run.customers()) {
             for (Told one : customer.told()) {
                 if (Customer.isFit(one)) continue;
                 String detail = "A client sent " + Customer.words(one.what()) + " at " + at(one.asked()) + ".";
                 Event heard = run.heard(customer, one);
-                Violation wrong = broken("The reply does not fit the request.", detail)
+                Violation wrong = broken("reply-not-fit-request", "The reply does not fit the request.", detail)
                         .expected(one.what() instanceof Get ? "a Value with a text" : "Done", Canon.text(one.answer()))
                         .upTo(run.trace(), heard);
                 throw new StoreStory(run, heard, wrong).unfit(customer, customer.told().indexOf(one) + 1);
@@ -105,7 +105,7 @@ final class Claims {
     private static Violation wrongRead(Serving run, Customer customer, List<Told> told, String value) {
         String wanted = Customer.valueAfter(told);
         Event heard = run.heard(customer, told.getLast());
-        Violation wrong = broken(headline(wanted, value), story(run, told))
+        Violation wrong = broken("wrong-read", headline(wanted, value), story(run, told))
                 .expected(Canon.text(wanted), Canon.text(value)).upTo(run.trace(), heard);
         return new StoreStory(run, heard, wrong).wrongValue(customer, told.size(), value);
     }
@@ -117,7 +117,8 @@ final class Claims {
         for (Heard heard : run.customers().get(customer).heard()) {
             if (!(heard.message() instanceof ClientReply reply) || reply.number() != told.size() || first.equals(reply.answer())) continue;
             Event arrival = run.heard(customer, heard.at().toNanos());
-            Violation wrong = broken("The servers disagree.", story(run, told) + "\nAt " + at(heard.at()) + ", " + heard.from()
+            Violation wrong = broken("servers-disagree", "The servers disagree.",
+                    story(run, told) + "\nAt " + at(heard.at()) + ", " + heard.from()
                     + " gave a different reply to the last request.").expected(Canon.text(first), Canon.text(reply.answer()))
                     .upTo(run.trace(), arrival);
             var steps = new StoreStory(run, arrival, wrong);
@@ -153,7 +154,8 @@ final class Claims {
         boolean isSilent = heard.isEmpty() || heard.getFirst().at().compareTo(Serving.WAITS[0]) > 0;
         Object message = isSilent ? null : heard.getFirst().message();
         if (new NotLeader(1).equals(message) || message instanceof ClientReply reply && reply.number() == 1) return;
-        Violation wrong = broken("A server that does not lead must say so.", "A client sent request 1 to n0 before there was a leader.")
+        Violation wrong = broken("server-not-lead-must", "A server that does not lead must say so.",
+                "A client sent request 1 to n0 before there was a leader.")
                 .expected("NotLeader(number=1)", isSilent ? "no reply within " + at(Serving.WAITS[0]) : Canon.text(message))
                 .beginning(run.trace(), BEGINNING);
         throw new StoreStory(run, run.trace().events().getLast(), wrong).notRefused(run.customers().getFirst());
@@ -170,7 +172,8 @@ final class Claims {
         int customer = 0;
         while (culprit != null && !run.name(customer).equals(culprit.process())) customer++;
         Event heard = run.heard(customer, culprit == null ? -1 : culprit.returnedAt());
-        Violation wrong = broken("The history is not linearizable.", run.setting() + ruling.why() + lines(lines))
+        Violation wrong = broken("history-not-linearizable", "The history is not linearizable.",
+                run.setting() + ruling.why() + lines(lines))
                 .upTo(run.trace(), heard);
         throw new StoreStory(run, heard, wrong).unexplained(run.customers().get(customer));
     }
@@ -183,7 +186,8 @@ final class Claims {
             if (customer.told().isEmpty()) throw new IllegalStateException("a customer has asked for nothing");
             Told open = customer.told().getLast();
             String calm = run.setting().isEmpty() ? "All faults were over by " + at(Weather.CALM) : run.setting() + "A majority was up";
-            Violation wrong = broken("A client waits forever.", "It sent " + Customer.words(open.what()) + " at " + at(open.asked())
+            Violation wrong = broken("client-waits-forever", "A client waits forever.",
+                    "It sent " + Customer.words(open.what()) + " at " + at(open.asked())
                     + ", and kept asking one server after another. " + calm + ", but at "
                     + Times.text(run.trace().end()) + " it still had no answer.").expected("a reply", "none").in(run.trace());
             throw new StoreStory(run, run.trace().events().getLast(), wrong).unanswered(customer);

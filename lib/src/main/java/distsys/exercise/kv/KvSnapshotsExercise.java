@@ -78,7 +78,7 @@ public final class KvSnapshotsExercise implements Exercise {
             Serving run = Snapshots.endless(trial);
             List<Event> sizes = run.trace().ofKind(distsys.trace.Kind.LOG).stream().filter(e -> Snapshots.onDisk(e) >= 0).toList();
             if (sizes.isEmpty()) {
-                throw broken("There is no snapshot.",
+                throw broken("no-snapshot", "There is no snapshot.",
                         "Four clients kept sending requests, but snapshot() was never called or returned null.")
                         .in(run.trace());
             }
@@ -89,7 +89,8 @@ public final class KvSnapshotsExercise implements Exercise {
             int size = Snapshots.onDisk(last);
             trials.note("Last run: a disk held " + size + " characters near the end; the limit is " + (first + MORE) + ".");
             if (size <= first + MORE) return;
-            throw broken("The disk fills up.", "After the first two snapshots, a disk held at most " + first + " characters. Four clients "
+            throw broken("disk-fills-up", "The disk fills up.",
+                    "After the first two snapshots, a disk held at most " + first + " characters. Four clients "
                     + "went on writing and reading short values of the same four keys, and now " + last.node() + " has "
                     + size + ".")
                     .expected("at most " + (first + MORE), size).upTo(run.trace(), last);

@@ -68,7 +68,7 @@ final class KvStages {
             Event sent = steps.first(Requests.isCopy(request, SEND)), reply = steps.reply(request);
             if (!request.isWrite() || sent == null || reply == null) continue;
             if (steps.lastBefore(reply, e -> e.seq() > sent.seq() && Requests.isApply(e)) != null) continue;
-            throw broken("A write was acknowledged before it was applied.", reply.node() + " answered "
+            throw broken("write-acknowledged-before-applied", "A write was acknowledged before it was applied.", reply.node() + " answered "
                     + Customer.words(request.told().what()) + ", which a change of leader could still have erased.")
                     .expected("a reply from applied(…)", "an earlier one").upTo(run.trace(), reply)
                     .because(sent, "").because(reply, "No server has applied an entry since the client sent this write.");

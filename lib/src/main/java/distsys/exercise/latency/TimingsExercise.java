@@ -199,7 +199,7 @@ public final class TimingsExercise implements Exercise {
     static Map<Integer, Long> told(Timings timings, int requests) {
         Map<Integer, Long> counts = timings.counts();
         if (counts != null && counts.size() <= MOST) return Collections.unmodifiableMap(new LinkedHashMap<>(counts));
-        throw broken("That is too much to send.", "A server has answered " + Plural.of(requests, "request") + ".")
+        throw broken("too-much-send", "That is too much to send.", "A server has answered " + Plural.of(requests, "request") + ".")
                 .expected("at most " + MOST + " pairs", counts == null ? null : counts.size() + " pairs");
     }
 
@@ -260,7 +260,8 @@ public final class TimingsExercise implements Exercise {
 
     private static Violation wrong(double percent, double right, double got, String told) {
         String which = BigDecimal.valueOf(percent).round(new MathContext(6)).stripTrailingZeros().toPlainString();
-        return broken("The " + which + "th percentile is " + (got < right ? "too low." : got > right ? "too high." : "wrong."), told)
+        return broken("wrong-percentile",
+                "The " + which + "th percentile is " + (got < right ? "too low." : got > right ? "too high." : "wrong."), told)
                 .expected(words(right) + (Double.isInfinite(right) ? ", since that request was given up" : ""), words(got));
     }
 

@@ -100,7 +100,8 @@ final class Scene {
         for (Event e : trace.ofKind(Kind.DELIVER)) {
             if (!e.type().equals("Prepare") || !(outcome.nodes().get(e.from().index()) instanceof Client client)) continue;
             if (!client.awaitsVote) continue;
-            throw broken("A Prepare gets no vote.", "At " + Times.text(e.time()) + " shard " + e.to() + " received Prepare from " + e.from()
+            throw broken("prepare-gets-no-vote", "A Prepare gets no vote.",
+                    "At " + Times.text(e.time()) + " shard " + e.to() + " received Prepare from " + e.from()
                     + ", and answered neither Prepared nor Aborted.").in(trace, e);
         }
         new Watch(trace, NodeId.of(0), 1).judgeAll();

@@ -135,7 +135,8 @@ final class Watch {
             case "Aborted" -> aborted(attempt);
             case "Prepared" -> {
                 String deed = "voted yes for " + name(attempt.txn) + ", which had been aborted, or had lost a lock in a crash.";
-                if (attempt.aborted || attempt.spoiled) report(Topic.LOCKS, "An attempt without its locks was prepared.", deed);
+                if (attempt.aborted || attempt.spoiled) report(Topic.LOCKS, "attempt-without-locks-prepared",
+                        "An attempt without its locks was prepared.", deed);
                 attempt.prepared = true;
             }
             default -> { }
@@ -145,13 +146,15 @@ final class Watch {
     private void granted(Attempt attempt, MessageText reply) {
         Read read = attempt.waiting;
         if (attempt.aborted || read == null || !read.key().equals(reply.text("key"))) {
-            report(Topic.LOCKS, "A lock was granted to an attempt that was not waiting.", "sent a Value to " + name(attempt.txn)
+            report(Topic.LOCKS, "lock-granted-attempt-not-waiting", "A lock was granted to an attempt that was not waiting.",
+                    "sent a Value to " + name(attempt.txn)
                     + (attempt.aborted ? ", which had already been aborted." : ", which had no unanswered Read of that key."));
             return;
         }
         long committed = values.getOrDefault(read.key(), 0L);
         if (reply.number("value") != committed) {
-            report(Topic.VALUES, "A read returned the wrong value.", "told " + name(attempt.txn) + " that " + read.key() + " is "
+            report(Topic.VALUES, "read-returned-wrong-value", "A read returned the wrong value.",
+                    "told " + name(attempt.txn) + " that " + read.key() + " is "
                     + reply.number("value") + ". The last committed value is " + committed + ".");
         }
         boolean isNew = attempt.locks.stream().noneMatch(lock -> lock.key().equals(read.key()) && (lock.forUpdate() || !read.forUpdate()));
@@ -168,8 +171,10 @@ final class Watch {
         if (!other.isFirm()) return;
         String deed = "granted " + read.key() + " to " + name(read.txn()) + " while " + name(other.txn);
         String why = other.prepared ? "It was prepared, and awaited its decision." : "It had not ended, nor been sent Aborted.";
-        if (holds) report(Topic.LOCKS, "Two attempts hold conflicting locks.", deed + " held a conflicting lock. " + why);
-        else report(Topic.PRIORITY, "An older attempt was overtaken.", deed + ", which is older, was waiting for a conflicting lock.");
+        if (holds) report(Topic.LOCKS, "two-attempts-hold-conflicting-locks", "Two attempts hold conflicting locks.",
+                deed + " held a conflicting lock. " + why);
+        else report(Topic.PRIORITY, "older-attempt-overtaken", "An older attempt was overtaken.",
+                deed + ", which is older, was waiting for a conflicting lock.");
     }
 
     private void aborted(Attempt victim) {
@@ -179,10 +184,11 @@ final class Watch {
                 .anyMatch(other -> wanted.stream().anyMatch(other::waitsAgainst) || victim.locks.stream().anyMatch(other::holdsAgainst));
         String deed = "aborted " + name(victim.txn) + ", although ";
         if (victim.isFirm() && victim.prepared && brokenPromise == null) {
-            brokenPromise = violation("A prepared attempt was aborted.", deed + "it had voted yes for it.");
+            brokenPromise = violation("prepared-attempt-aborted", "A prepared attempt was aborted.", deed + "it had voted yes for it.");
             found.putIfAbsent(Topic.LOCKS, brokenPromise);
         }
-        if (victim.isFirm() && !inTheWay) report(Topic.PRIORITY, "An abort was needless.", deed + "it was in no older attempt's way.");
+        if (victim.isFirm() && !inTheWay) report(Topic.PRIORITY, "abort-needless", "An abort was needless.",
+                deed + "it was in no older attempt's way.");
         victim.aborted = true;
         victim.refused = victim == voting;
     }
@@ -207,16 +213,17 @@ final class Watch {
             String why = open.values().stream().filter(other -> other.isFirm() && other.holdsAgainst(read)).findFirst()
                     .map(holder -> ", instead of wounding " + name(holder.txn) + ", which is younger and not prepared.")
                     .orElse(", although no older or prepared attempt was in its way.");
-            report(Topic.PRIORITY, "A read waits without need.", "left " + name(attempt.txn) + " waiting for " + read.key() + why);
+            report(Topic.PRIORITY, "read-waits-without-need", "A read waits without need.",
+                    "left " + name(attempt.txn) + " waiting for " + read.key() + why);
         }
         last = null;
     }
 
-    private void report(Topic topic, String headline, String deed) {
-        found.computeIfAbsent(topic, _ -> violation(headline, deed));
+    private void report(Topic topic, String id, String headline, String deed) {
+        found.computeIfAbsent(topic, _ -> violation(id, headline, deed));
     }
 
-    private Violation violation(String headline, String deed) {
-        return Violation.broken(headline, "At " + Times.text(last.time()) + " shard " + shard + " " + deed).upTo(trace, last);
+    private Violation violation(String id, String headline, String deed) {
+        return Violation.broken(id, headline, "At " + Times.text(last.time()) + " shard " + shard + " " + deed).upTo(trace, last);
     }
 }

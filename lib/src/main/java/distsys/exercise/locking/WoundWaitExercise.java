@@ -173,7 +173,8 @@ public final class WoundWaitExercise implements Exercise {
         }
         Isolation isolation = Isolation.of(history);
         if (isolation.verdict(Model.SERIALIZABLE) != Verdict.FAIL) return;
-        throw broken("The history is not serializable.", isolation.shows(Model.SERIALIZABLE).why()).in(run.trace());
+        throw broken("history-not-serializable", "The history is not serializable.",
+                isolation.shows(Model.SERIALIZABLE).why()).in(run.trace());
     }
 
     @Order(2)
@@ -215,7 +216,7 @@ public final class WoundWaitExercise implements Exercise {
                 if (customer.done.size() == trial.length()) continue;
                 String why = customer.txn == null ? "One client stopped after attempt " + customer.attempts + " of the same transaction."
                         : "When the run ended, " + Watch.name(customer.txn) + " was still waiting for a reply from a shard.";
-                throw broken("A transaction never commits.", why).in(run.trace());
+                throw broken("transaction-never-commits", "A transaction never commits.", why).in(run.trace());
             }
         });
     }

@@ -51,7 +51,8 @@ public final class ConsumerExercise implements Exercise {
             for (int p = 0; p < shift.partitions(); p++) {
                 for (Entry message : shift.messages(p)) {
                     if (shift.isDone(p, message, shift.last())) continue;
-                    throw broken("A message was never processed.", "In partition " + p + " " + what(message) + ". By "
+                    throw broken("message-never-processed", "A message was never processed.",
+                            "In partition " + p + " " + what(message) + ". By "
                             + Times.text(shift.last().time()) + " no consumer had processed it.").in(shift.trace());
                 }
             }
@@ -74,7 +75,8 @@ public final class ConsumerExercise implements Exercise {
                     trial.acted();
                     for (Entry message : shift.messages(duty.partition)) {
                         if (message.offset() >= commit.offset() || shift.isDone(duty.partition, message, commit.event())) continue;
-                        throw broken("A message can be lost.", duty.name() + " committed " + commit.offset() + " at " + at(commit.event())
+                        throw broken("message-can-lost", "A message can be lost.",
+                                duty.name() + " committed " + commit.offset() + " at " + at(commit.event())
                                 + ". But " + what(message) + ", and no consumer had processed it.").upTo(shift.trace(), commit.event());
                     }
                 }
@@ -101,7 +103,8 @@ public final class ConsumerExercise implements Exercise {
                 for (Done did : duty.done) {
                     trial.acted();
                     if (did.message().offset() != next) {
-                        throw broken("A consumer lost its place.", duty.name() + " had to continue at " + next + ". But it processed "
+                        throw broken("consumer-lost-place", "A consumer lost its place.",
+                                duty.name() + " had to continue at " + next + ". But it processed "
                                 + did.message().offset() + " to " + did.message().next() + ", until " + at(did.event()) + ".")
                                 .expected(next, did.message().offset()).upTo(shift.trace(), did.event());
                     }
@@ -136,7 +139,8 @@ public final class ConsumerExercise implements Exercise {
     private static void hasCommitted(Shift shift, Duty duty, Event event, String what) {
         long position = duty.position(event), committed = duty.committed(event);
         if (position == committed) return;
-        throw broken("Work will be done twice.", duty.name() + " " + what + " at " + at(event) + ". It had processed everything before "
+        throw broken("work-will-done-twice", "Work will be done twice.",
+                duty.name() + " " + what + " at " + at(event) + ". It had processed everything before "
                 + position + ", but the last commit was " + committed + ".").expected(position, committed).upTo(shift.trace(), event);
     }
 
@@ -159,7 +163,8 @@ public final class ConsumerExercise implements Exercise {
         trials.each(trial -> Shift.each(trial, shift -> {
             for (Duty duty : shift.duties()) {
                 if (duty.released != null && duty.asked == null) {
-                    throw broken("A partition was released for no reason.", duty.name() + " released it at " + at(duty.released)
+                    throw broken("partition-released-no-reason", "A partition was released for no reason.",
+                            duty.name() + " released it at " + at(duty.released)
                             + ", and had not been asked for it.").upTo(shift.trace(), duty.begins, duty.released);
                 }
                 if (duty.released != null) leavesAlone(shift, duty);
@@ -173,7 +178,8 @@ public final class ConsumerExercise implements Exercise {
                     continue;
                 }
                 Event end = stays ? shift.last() : duty.released;
-                throw broken("A partition was not given back.", duty.name() + " was asked for it at " + at(duty.asked) + " and "
+                throw broken("partition-not-given-back", "A partition was not given back.",
+                        duty.name() + " was asked for it at " + at(duty.asked) + " and "
                         + (stays ? "never released it." : "did not release it until " + at(end) + ".")
                         + (last > duty.asked.time() ? "" : " It was not processing anything.")).upTo(shift.trace(), end);
             }
@@ -183,7 +189,8 @@ public final class ConsumerExercise implements Exercise {
     private static void pollsNoMore(Shift shift, Duty duty) {
         for (Said poll : duty.polls) {
             if (poll.event().seq() < duty.asked.seq()) continue;
-            throw broken("A consumer polls a partition that it has to give up.", duty.name() + " was asked for it at " + at(duty.asked)
+            throw broken("consumer-polls-partition-give-up", "A consumer polls a partition that it has to give up.",
+                    duty.name() + " was asked for it at " + at(duty.asked)
                     + ", and polled it again at " + at(poll.event()) + ".").upTo(shift.trace(), duty.asked, poll.event());
         }
     }
@@ -191,12 +198,14 @@ public final class ConsumerExercise implements Exercise {
     private static void leavesAlone(Shift shift, Duty duty) {
         for (Said poll : duty.polls) {
             if (poll.event().seq() < duty.released.seq()) continue;
-            throw broken("A consumer reads a partition that it has released.", duty.name() + " released it at " + at(duty.released)
+            throw broken("consumer-reads-partition-released", "A consumer reads a partition that it has released.",
+                    duty.name() + " released it at " + at(duty.released)
                     + ", and polled it again at " + at(poll.event()) + ".").upTo(shift.trace(), duty.released, poll.event());
         }
         for (Done did : duty.done) {
             if (did.event().seq() < duty.released.seq()) continue;
-            throw broken("Two consumers had one partition.", duty.name() + " released it at " + at(duty.released)
+            throw broken("two-consumers-had-one-partition", "Two consumers had one partition.",
+                    duty.name() + " released it at " + at(duty.released)
                     + ", but it was still working on "
                     + did.message().offset() + " to " + did.message().next() + ", until " + at(did.event()) + ".")
                     .upTo(shift.trace(), duty.released, did.event());

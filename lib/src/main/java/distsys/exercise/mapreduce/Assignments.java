@@ -19,7 +19,8 @@ final class Assignments {
         for (Event crash : shift.trace().keptOfKind(Kind.CRASH)) {
             for (Event given : duringJob(shift)) {
                 if (given.seq() < crash.seq() || !given.to().equals(crash.node())) continue;
-                var wrong = broken("A dead worker gets a task.", "Long after its last heartbeat, " + MasterStory.assignment(given))
+                var wrong = broken("dead-worker-gets-task", "A dead worker gets a task.",
+                        "Long after its last heartbeat, " + MasterStory.assignment(given))
                         .expected("no task for " + given.to(), Tasks.name(given)).upTo(shift.trace(), given);
                 throw new MasterStory(shift).silence(wrong, given.to(), given.time()).because(given, MasterStory.assignment(given));
             }
@@ -36,7 +37,8 @@ final class Assignments {
                     .anyMatch(e -> e.from().equals(given.to()) && before.seq() < e.seq() && e.seq() < given.seq());
             if (isDone) continue;
             String busy = given.to() + " was still running " + Tasks.name(before) + ".";
-            throw broken("A busy worker gets a task.", busy).expected("one task at a time", "two").upTo(shift.trace(), before, given)
+            throw broken("busy-worker-gets-task", "A busy worker gets a task.",
+                    busy).expected("one task at a time", "two").upTo(shift.trace(), before, given)
                     .because(before, MasterStory.assignment(before)).because(given, busy);
         }
     }
@@ -47,7 +49,7 @@ final class Assignments {
             String file = MasterStory.field(given, "file");
             Event before = file.isEmpty() ? null : byFile.put(file, given);
             if (before == null) continue;
-            throw broken("Two executions share a file.", "Both were told to append to " + file + ".")
+            throw broken("two-executions-share-file", "Two executions share a file.", "Both were told to append to " + file + ".")
                     .expected("a new file name", file).upTo(shift.trace(), before, given)
                     .because(before, "This execution got " + file + ".").because(given, "This one got the same file.");
         }

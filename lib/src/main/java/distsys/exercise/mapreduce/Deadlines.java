@@ -29,7 +29,8 @@ final class Deadlines {
             long since = free.time() - (free.type().equals("Alive") ? PROMPT : 0);
             boolean isGiven = shift.tasks().given().stream().anyMatch(e -> e.to().equals(worker) && e.time() >= since && e.time() <= to);
             if (isGiven || shift.finished().toNanos() <= to) continue;
-            var wrong = broken("A worker is idle while there is a task for it.", circumstances + " At " + Times.text(free.time())
+            var wrong = broken("worker-idle-while-task", "A worker is idle while there is a task for it.",
+                    circumstances + " At " + Times.text(free.time())
                     + " the master heard " + free.type() + " from " + worker + ", which was free. " + Times.text(PROMPT)
                     + " later it still had no task.").in(shift.trace(), free, shift.trace().lastBy(to));
             throw new MasterStory(shift).idle(wrong, worker, free.time(), to, "one");
@@ -44,7 +45,8 @@ final class Deadlines {
             String task = Tasks.name(first);
             if (given.stream().anyMatch(e -> e.seq() > first.seq() && e.time() <= due + PROMPT && Tasks.name(e).equals(task))) continue;
             // With the whole trace, the story can tell how long the master's timer was.
-            throw broken("A late task is not given to another worker.", "At " + Times.text(first.time()) + " " + first.to() + " got " + task
+            throw broken("late-task-not-given", "A late task is not given to another worker.",
+                    "At " + Times.text(first.time()) + " " + first.to() + " got " + task
                     + ". At " + Times.text(due) + " it had been running for at least a minute, and a worker was free. " + Times.text(PROMPT)
                     + " later no other worker had it.").in(shift.trace(), first, shift.trace().lastBy(due + PROMPT))
                     .expected("a backup by " + Times.text(due + PROMPT), "none").because(first, MasterStory.assignment(first))

@@ -140,7 +140,8 @@ public final class IndexExercise implements Exercise {
                 calls.returned("combine", word, sent);
                 if (all.size() > 1) trial.saw("a word twice in a document");
                 if (sent.size() > new TreeSet<>(sent).size()) {
-                    throw broken("The same pair is sent twice.", "The worker that has " + name + " combines " + all + " for “" + word
+                    throw broken("same-pair-sent-twice", "The same pair is sent twice.",
+                            "The worker that has " + name + " combines " + all + " for “" + word
                             + "”, and sends " + sent + ".").expected(new TreeSet<>(sent), sent);
                 }
                 if (!sent.isEmpty()) add(values, word, sent);
@@ -177,7 +178,8 @@ public final class IndexExercise implements Exercise {
                     callsHere.putIfAbsent(word.charAt(0), trial.lastCall());
                     Integer before = here.putIfAbsent(word.charAt(0), part);
                     if (before == null || before == part) continue;
-                    throw broken("Words with the same first letter are in two parts.", "A worker sends one of them to part " + before
+                    throw broken("words-with-same-first", "Words with the same first letter are in two parts.",
+                            "A worker sends one of them to part " + before
                             + ", and “" + word + "” to part " + part + ".").expected(before, part)
                             .becauseOfCall(callsHere.get(word.charAt(0)), "").becauseOfCall(trial.lastCall(), SAME_LETTER);
                 }
@@ -185,7 +187,8 @@ public final class IndexExercise implements Exercise {
                     int part = here.get(letter), before = places.getOrDefault(letter, part);
                     places.put(letter, part);
                     if (before == part) continue;
-                    throw broken("Two workers disagree.", "Words that begin with “" + letter + "” go to part " + before + " from worker "
+                    throw broken("two-workers-disagree", "Two workers disagree.",
+                            "Words that begin with “" + letter + "” go to part " + before + " from worker "
                             + (worker - 1) + ", and worker " + worker + " sends them to part " + part + ".").expected(before, part)
                             .becauseOfCall(firstCalls.get(letter), "").becauseOfCall(callsHere.get(letter), SAME_LETTER);
                 }
@@ -199,7 +202,8 @@ public final class IndexExercise implements Exercise {
         int first = part(job, "a", parts);
         long firstCall = trial.lastCall();
         if (LETTERS.chars().anyMatch(letter -> part(job, Character.toString(letter), parts) != first)) return;
-        throw broken("All words are in one part.", "There are " + parts + " parts, and all letters from a to z go to part " + first + ".")
+        throw broken("all-words-one-part", "All words are in one part.",
+                "There are " + parts + " parts, and all letters from a to z go to part " + first + ".")
                 .expected("words in several parts", "all in one")
                 .becauseOfCall(firstCall, "").becauseOfCall(trial.lastCall(), "Every other letter went to this part, too.");
     }
@@ -215,7 +219,8 @@ public final class IndexExercise implements Exercise {
                 long firstCall = trial.lastCall();
                 int again = part(busy, other, parts);
                 if (part == again) continue;
-                throw broken("Two workers disagree.", "Of " + parts + " parts, a new worker sends “" + one + "” to part " + part
+                throw broken("two-workers-disagree", "Two workers disagree.",
+                        "Of " + parts + " parts, a new worker sends “" + one + "” to part " + part
                         + ". One that has worked on other jobs sends “" + other + "” to part " + again + ".").expected(part, again)
                         .becauseOfCall(firstCall, "").becauseOfCall(trial.lastCall(), SAME_LETTER);
             }
@@ -226,7 +231,7 @@ public final class IndexExercise implements Exercise {
     static int part(Job<String> job, String word, int parts) {
         int part = job.partition(word, parts);
         if (part >= 0 && part < parts) return part;
-        throw broken("There is no such part.", "partition(\"" + word + "\", " + parts + ") is " + part + ".")
+        throw broken("no-such-part", "There is no such part.", "partition(\"" + word + "\", " + parts + ") is " + part + ".")
                 .expected(parts == 1 ? "0" : "0 to " + (parts - 1), part);
     }
 
@@ -287,7 +292,8 @@ public final class IndexExercise implements Exercise {
         long firstCall = trial.lastCall();
         List<?> second = call.on.apply(busy);
         if (Objects.equals(first, second)) return;
-        throw broken("A repeated call gives something else.", "For a worker that has just started, " + call.text + " gives " + first
+        throw broken("repeated-call-gives-something-else", "A repeated call gives something else.",
+                "For a worker that has just started, " + call.text + " gives " + first
                 + ". For one that has worked on all documents before, it gives " + second + ".").expected(first, second)
                 .becauseOfCall(firstCall, "This worker had just started.")
                 .becauseOfCall(trial.lastCall(), "This worker got the same arguments, but had handled other calls before.");
@@ -346,7 +352,7 @@ public final class IndexExercise implements Exercise {
         List<Pair<String>> pairs = complete(job.map(name, text), "map(\"" + name + "\", \"" + text + "\")");
         for (Pair<String> pair : pairs) {
             if (pair.key() == null || pair.value() == null) {
-                throw broken("A pair contains null.", "map made " + pair + " of " + name + ".");
+                throw broken("pair-contains-null", "A pair contains null.", "map made " + pair + " of " + name + ".");
             }
         }
         return pairs;
@@ -364,7 +370,8 @@ public final class IndexExercise implements Exercise {
 
     private static <E> List<E> complete(List<E> given, String call) {
         if (given == null || given.stream().anyMatch(e -> e == null)) {
-            throw broken("A method returns null.", call + " returned " + given + ". If there is nothing to return, return List.of().");
+            throw broken("method-returns-null", "A method returns null.",
+                    call + " returned " + given + ". If there is nothing to return, return List.of().");
         }
         return List.copyOf(given);
     }
@@ -380,7 +387,7 @@ public final class IndexExercise implements Exercise {
             if (got.equals(expected)) continue;
             String input = documents.size() <= QUOTED ? "The documents are " + documents
                     : "There are " + documents.size() + " documents, of which “novel” has more than " + MANY_WORDS + " words";
-            var wrong = broken("The index is wrong.",
+            var wrong = broken("index-wrong", "The index is wrong.",
                     "For “" + word + "” it has " + got + how + ". " + input + ".").expected(expected, got);
             throw calls.explain(wrong, word, expected);
         }

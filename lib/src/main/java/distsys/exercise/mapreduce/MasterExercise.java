@@ -162,7 +162,8 @@ public final class MasterExercise implements Exercise {
             for (int i = 1; i < given.size(); i++) {
                 Event next = given.get(i);
                 if (done.size() >= i && done.get(i - 1).seq() < next.seq()) continue;
-                throw broken("A worker got a task while it had one.", "At " + Times.text(next.time()) + " " + next.to() + " got "
+                throw broken("worker-got-task", "A worker got a task while it had one.",
+                        "At " + Times.text(next.time()) + " " + next.to() + " got "
                         + Tasks.name(next) + ", and it had not yet done all that it had been given before.")
                         .upTo(shift.trace(), given.get(i - 1), next)
                         .expected("one task at a time", "two").because(next, next.to() + " had not yet reported its previous task.");
@@ -208,7 +209,7 @@ public final class MasterExercise implements Exercise {
             if (e.time() > shift.finished().toNanos()) break;           // then there are no more heartbeats
             Event before = known.putIfAbsent(Tasks.name(e), e);
             if (before == null) continue;
-            var wrong = broken("A task was given out twice.",
+            var wrong = broken("task-given-out-twice", "A task was given out twice.",
                     "At " + Times.text(e.time()) + " " + e.to() + " got " + Tasks.name(e) + ". But "
                     + before.to() + " had got it at " + Times.text(before.time())
                     + ", and no worker had crashed, become slow, or been silent for 20 s.").upTo(shift.trace(), before, e)
@@ -225,7 +226,7 @@ public final class MasterExercise implements Exercise {
         String task = shift.tasks().waiting(from, to);
         NodeId worker = task.isEmpty() ? null : shift.tasks().idle(from, to);
         if (worker == null) return;
-        var wrong = broken("A worker is idle while there is a task for it.",
+        var wrong = broken("worker-idle-while-task", "A worker is idle while there is a task for it.",
                 "At " + Times.text(from) + " " + worker + " had no task, and " + task
                 + " was waiting. One second later nothing had changed.").upTo(shift.trace(), shift.trace().lastBy(to));
         throw new MasterStory(shift).idle(wrong, worker, from, to, task);
@@ -267,7 +268,8 @@ public final class MasterExercise implements Exercise {
                     && at - tasks.lastHeard(e.to(), at) >= SILENT + SLACK);
             if (overdue == null) return;
             long silent = tasks.lastHeard(overdue.given().to(), overdue.heartbeat().time());
-            throw waits("A task stays with a dead worker.", shift, overdue, "The master last heard from it at " + Times.text(silent) + ".");
+            throw waits("task-stays-with-dead-worker", "A task stays with a dead worker.",
+                    shift, overdue, "The master last heard from it at " + Times.text(silent) + ".");
         });
         if (ends.getCount() > 0) {
             trials.note("Your slowest job in a random run took " + Times.text(ends.getMax()) + "; the limit is "
@@ -292,7 +294,8 @@ public final class MasterExercise implements Exercise {
         String why = isKept ? mapped.from() + " had reported it as done at " + Times.text(mapped.time())
                 + ", and had neither crashed nor been cut off."
                 : "the master had renamed its result at " + Times.text(renamed.time()) + ", and a shared file survives a crash.";
-        throw broken("A task is done again although nothing of it was lost.", "At " + Times.text(given.time()) + " " + given.to() + " got "
+        throw broken("task-done-again", "A task is done again although nothing of it was lost.",
+                "At " + Times.text(given.time()) + " " + given.to() + " got "
                 + Tasks.name(given) + ". But " + why).upTo(shift.trace(), isKept ? mapped : renamed, given)
                 .expected("no new execution", "one at " + given.to())
                 .because(isKept ? mapped : renamed, "This result of " + Tasks.name(given) + " was not lost.")
@@ -356,13 +359,13 @@ public final class MasterExercise implements Exercise {
                 if (shift.tasks().hasFailed(task, before.time(), e.time())) continue;
                 if (shift.tasks().given().stream().anyMatch(first -> first.seq() < before.seq() && Tasks.name(first).equals(task)
                         && !shift.tasks().hasFailed(task, first.time(), e.time()))) {
-                    var wrong = broken("A late task was given to several more workers.",
+                    var wrong = broken("late-task-given-several", "A late task was given to several more workers.",
                             "At " + Times.text(before.time()) + " " + before.to()
                             + " got " + task + " as a backup, and at " + Times.text(e.time()) + " " + e.to() + " got it, too.")
                             .expected("one more worker", "at least two").upTo(shift.trace(), before, e);
                     throw new MasterStory(shift).repeated(wrong, before, e).because(before, "This was already a backup.");
                 }
-                var wrong = broken("A task was given out again too early.",
+                var wrong = broken("task-given-out-again", "A task was given out again too early.",
                         "At " + Times.text(before.time()) + " " + before.to() + " got " + task
                         + ", and at " + Times.text(e.time()) + " " + e.to() + " got it, too.")
                         .expected("a minute in between", Times.text(e.time() - before.time())).upTo(shift.trace(), before, e);
@@ -370,13 +373,15 @@ public final class MasterExercise implements Exercise {
             }
             var overdue = shift.tasks().overdue(shift.finished().toNanos(), IDLE, (e, at) -> at - e.time() >= LATE + SLACK
                     && shift.tasks().given().stream().noneMatch(other -> other.seq() < e.seq() && Tasks.name(other).equals(Tasks.name(e))));
-            if (overdue != null) throw waits("A late task is not given to another worker.", shift, overdue, "It did not finish it.");
+            if (overdue != null) throw waits("late-task-not-given", "A late task is not given to another worker.",
+                    shift, overdue, "It did not finish it.");
         });
     }
 
-    private static Violation waits(String headline, Shift shift, Tasks.Overdue overdue, String why) {
+    private static Violation waits(String id, String headline, Shift shift, Tasks.Overdue overdue, String why) {
         Event given = overdue.given(), beat = overdue.heartbeat();
-        var wrong = broken(headline, "At " + Times.text(given.time()) + " " + given.to() + " got " + Tasks.name(given) + ". " + why + " At "
+        var wrong = broken(id, headline,
+                "At " + Times.text(given.time()) + " " + given.to() + " got " + Tasks.name(given) + ". " + why + " At "
                 + Times.text(beat.time()) + " " + beat.from() + " was free, and did not get this task.").upTo(shift.trace(), given, beat)
                 .expected("the task for a free worker", "no new execution");
         return new MasterStory(shift).silence(wrong, given.to(), beat.time())
@@ -396,13 +401,15 @@ public final class MasterExercise implements Exercise {
     static Shift complete(Trial<Node<?>> trial, Shift shift, Duration by) {
         if (!shift.tasks().given().isEmpty()) trial.acted();
         if (shift.isEndless()) {
-            throw broken("The nodes talk without end.", "After " + shift.trace().total() + " events, at " + Times.text(shift.trace().end())
+            throw broken("nodes-talk-without-end", "The nodes talk without end.",
+                    "After " + shift.trace().total() + " events, at " + Times.text(shift.trace().end())
                     + ", the run was cut. Here is how it begins.").beginning(shift.trace(), BEGINNING);
         }
         Duration finished = shift.finished();
         if (finished == null || finished.compareTo(by) > 0) {
             String said = finished == null ? "never said" : "said only at " + Times.text(finished);
-            var wrong = broken(finished == null ? "The job does not end." : "The job takes too long.", "By " + Times.text(by)
+            var wrong = broken("job-not-finished",
+                    finished == null ? "The job does not end." : "The job takes too long.", "By " + Times.text(by)
                     + " the result should be complete; the master " + said + " that it is.")
                     .expected("Finished by " + Times.text(by), finished == null ? "no Finished" : Times.text(finished))
                     .in(shift.trace());
@@ -418,7 +425,7 @@ public final class MasterExercise implements Exercise {
         for (Version v : shift.versions()) if (v.at().compareTo(finished) <= 0) there.put(v.file(), v);
         for (String file : shift.files()) {
             if (there.containsKey(file)) continue;
-            var wrong = broken("A part of the result is missing.", "The master said at " + Times.text(finished)
+            var wrong = broken("part-result-missing", "A part of the result is missing.", "The master said at " + Times.text(finished)
                     + " that the result is complete, and "
                     + file + " is not there.").expected(shift.right(file), "no file")
                     .upTo(shift.trace(), shift.trace().lastBy(finished.toNanos()));
@@ -431,7 +438,7 @@ public final class MasterExercise implements Exercise {
         List<Pair<Integer>> right = shift.right(version.file());
         if (version.lines().equals(right)) return;
         String what = right == null ? ", but there is no such part." : ". On one machine it would have " + right + ".";
-        var wrong = broken("The result is wrong.",
+        var wrong = broken("result-wrong", "The result is wrong.",
                 "At " + Times.text(version.at()) + " " + version.file() + " had " + version.lines() + what)
                 .expected(right == null ? "no such file" : right, version.lines())
                 .upTo(shift.trace(), shift.trace().lastBy(version.at().toNanos()));

@@ -93,7 +93,8 @@ public final class LeaseExercise implements Exercise {
                     case "Get" -> question = said;
                     case "Hit", "Miss", "Wait" -> {
                         if (question == null || !question.other().equals(said.other()) || question.key() != said.key()) {
-                            throw broken("An answer too many.", "At " + Times.text(said.event().time()) + " your cache sent "
+                            throw broken("answer-too-many", "An answer too many.",
+                                    "At " + Times.text(said.event().time()) + " your cache sent "
                                     + said.event().payload() + " to " + said.other() + ", which was not waiting for an answer about key "
                                     + said.key() + ".").upTo(run.trace, said.event());
                         }
@@ -104,7 +105,8 @@ public final class LeaseExercise implements Exercise {
                         if (set == null || age(set, said.event()) > Traffic.END.toNanos()) continue;
                         trial.saw("a hit");
                         if (said.type().equals("Hit") && said.value() >= set.value() && puts.contains(said.entry())) continue;
-                        throw broken("A value is not there.", set.other() + " put " + set.value() + " under key " + said.key() + " at "
+                        throw broken("value-not", "A value is not there.",
+                                set.other() + " put " + set.value() + " under key " + said.key() + " at "
                                 + Times.text(set.event().time()) + ", with the token that it had got. At " + Times.text(said.event().time())
                                 + " your cache sent " + said.event().payload() + " to " + said.other() + ".")
                                 .upTo(run.trace, set.event(), said.event());
@@ -135,7 +137,7 @@ public final class LeaseExercise implements Exercise {
     }
 
     private static Error unanswered(Traffic run, Said question) {
-        return broken("A get has no answer.", question.other() + " asked for key " + question.key() + " at "
+        return broken("get-no-answer", "A get has no answer.", question.other() + " asked for key " + question.key() + " at "
                 + Times.text(question.event().time()) + ", and your cache sent nothing.").upTo(run.trace, question.event());
     }
 
@@ -171,7 +173,8 @@ public final class LeaseExercise implements Exercise {
                 if (deletion == null) continue;
                 trial.saw("a hit after a deletion");
                 if (said.value() >= deletion.value()) continue;
-                throw broken("A server got an old value.", "Key " + said.key() + " had changed to " + deletion.value()
+                throw broken("server-got-old-value", "A server got an old value.",
+                        "Key " + said.key() + " had changed to " + deletion.value()
                         + " in the database, and was deleted here at " + Times.text(deletion.event().time()) + ". At "
                         + Times.text(said.event().time()) + " your cache gave " + said.other() + " the value " + said.value() + ".")
                         .expected(deletion.value() + " or later", said.value()).upTo(run.trace, deletion.event(), said.event());
@@ -186,7 +189,8 @@ public final class LeaseExercise implements Exercise {
     /** Refuses a token that was given again after a deletion, while its first holder may still bring an old value with it. */
     private static void repeats(Traffic run, Said first, Said deletion, Said again) {
         if (deletion == null || deletion.event().seq() < first.event().seq()) return;
-        throw broken("A token was given again.", first.other() + " got token " + first.token() + " for key " + first.key() + " at "
+        throw broken("token-given-again", "A token was given again.",
+                first.other() + " got token " + first.token() + " for key " + first.key() + " at "
                 + Times.text(first.event().time()) + ". The key was deleted at " + Times.text(deletion.event().time()) + ", and at "
                 + Times.text(again.event().time()) + " " + again.other() + " got the same token. If " + first.other()
                 + " brings its old value now, your cache cannot tell.").upTo(run.trace, first.event(), again.event());
@@ -219,12 +223,14 @@ public final class LeaseExercise implements Exercise {
                 if (lease == null || lease.canBeOver(said.event())) continue;
                 if (lease.isFor(said.other())) {
                     if (isSameToken(lease.last(), said)) continue;
-                    throw broken("A valid lease was replaced.", said.other() + " got token " + lease.last().token() + " for key "
+                    throw broken("valid-lease-replaced", "A valid lease was replaced.",
+                            said.other() + " got token " + lease.last().token() + " for key "
                             + said.key() + " at " + Times.text(lease.last().event().time()) + ". It asked again at "
                             + Times.text(said.event().time()) + ", while that lease was still valid, and got token " + said.token() + ".")
                             .upTo(run.trace, lease.last().event(), said.event());
                 }
-                throw broken("Two servers fetch the same value.", lease.last().other() + " got the lease of key " + said.key() + " at "
+                throw broken("two-servers-fetch-same-value", "Two servers fetch the same value.",
+                        lease.last().other() + " got the lease of key " + said.key() + " at "
                         + Times.text(lease.last().event().time()) + ", and " + said.other() + " got one at "
                         + Times.text(said.event().time()) + ", " + Times.text(age(lease.last(), said.event()))
                         + " later. A lease lasts for " + Times.text(Cache.LEASE) + ".")
@@ -260,7 +266,8 @@ public final class LeaseExercise implements Exercise {
                 }
                 if (uses(said, lease)) leases.remove(said.key());
                 if (!said.type().equals("Wait") || lease != null && !lease.isOver(said.event())) continue;
-                throw broken("A server waits for nothing.", "At " + Times.text(said.event().time()) + " " + said.other()
+                throw broken("server-waits-nothing", "A server waits for nothing.",
+                        "At " + Times.text(said.event().time()) + " " + said.other()
                         + " was told to wait for key " + said.key() + ". " + why(lease, deletions.get(said.key()), said.event()))
                         .upTo(run.trace, said.event());
             }

@@ -85,7 +85,8 @@ final class EveryPlanOrder {
                 + plans + " new plans, with a new instance of your class for each decision. ";
         if (safety.verdict() == Finding.Verdict.FAILS) throw unsafe(safety.trace(), tried);
         if (progress.verdict() == Finding.Verdict.FAILS) {
-            throw broken("The automation can get stuck.", tried + "In this order, the record never settles on the last plan with at most "
+            throw broken("automation-can-get-stuck", "The automation can get stuck.",
+                    tried + "In this order, the record never settles on the last plan with at most "
                     + Endpoint.PLANS_AT_REST + " plans left in the store.").in(progress.trace());
         }
         if (found.coverage() != Explored.Coverage.EXHAUSTIVE || safety.verdict() != Finding.Verdict.HOLDS
@@ -101,7 +102,7 @@ final class EveryPlanOrder {
         for (int i = 0; i < lines.size() - 1; i++) {
             steps.append("\n" + (i + 1) + ". " + lines.get(i).node() + " " + LogLine.of(lines.get(i)).text() + ".");
         }
-        return broken(LogLine.of(lines.getLast()).text(), tried + steps).in(trace, lines.getLast());
+        return broken("unsafe-order", LogLine.of(lines.getLast()).text(), tried + steps).in(trace, lines.getLast());
     }
 
     /**

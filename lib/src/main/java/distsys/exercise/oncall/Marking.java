@@ -77,7 +77,7 @@ public final class Marking {
         Scenario<S> scenario = exercise.scenario();
         shift(exercise, trial.make());
         String unsafe = scenario.probe(trial::make);
-        if (!unsafe.isEmpty()) throw broken(UNSAFE, unsafe);
+        if (!unsafe.isEmpty()) throw broken("safety-rule-broken", UNSAFE, unsafe);
         var site = new Site<>(scenario, trial.seed(), Site.Mode.EXAM, trial::make, List.of());
         String measured = meetsGoal(scenario, site, scenario.describe(site), trial);
         showOwnOutage(exercise, scenario, site, trial);
@@ -106,11 +106,12 @@ public final class Marking {
         Tally tally = examined(site, trial);
         trial.illustrate(() -> RepairPictures.load().failed(scenario, site));
         String run = description + " ", shortfall = scenario.shortfall(tally);
-        if (!tally.breach().isEmpty()) throw broken(UNSAFE, run + tally.breach());
+        if (!tally.breach().isEmpty()) throw broken("safety-rule-broken", UNSAFE, run + tally.breach());
         if (tally.damage() > 0) {
-            throw broken("Data was damaged.", run + "It ended with " + Plural.of(tally.damage(), "record") + " lost or wrong.");
+            throw broken("data-damaged", "Data was damaged.",
+                    run + "It ended with " + Plural.of(tally.damage(), "record") + " lost or wrong.");
         }
-        if (!shortfall.isEmpty()) throw broken("The goal was missed.", run + shortfall);
+        if (!shortfall.isEmpty()) throw broken("goal-missed", "The goal was missed.", run + shortfall);
         trial.illustrate(() -> RepairPictures.load().passed(scenario, site, description));
         return tally.measured();
     }
@@ -137,7 +138,8 @@ public final class Marking {
             String given = shift.diagnosis().get(part.ordinal());
             if (given.equals(truth.get(part.ordinal()))) continue;
             partialCredit.accept(diagnosisPoints(shift.diagnosis(), truth));
-            throw broken("The diagnosis is wrong.", part.title + ": it was not “" + given + "”. The debriefing tells the story.");
+            throw broken("diagnosis-wrong", "The diagnosis is wrong.",
+                    part.title + ": it was not “" + given + "”. The debriefing tells the story.");
         }
     }
 
@@ -151,7 +153,7 @@ public final class Marking {
                 note.accept(scale.measured(tally));
                 return scale.shortfall(tally);
             });
-            if (!shortfall.isEmpty()) throw broken("The mitigation fell short.", shortfall);
+            if (!shortfall.isEmpty()) throw broken("mitigation-fell-short", "The mitigation fell short.", shortfall);
         };
     }
 }

@@ -86,7 +86,8 @@ public final class OrderExercise implements Exercise {
             // First, because here a server that mishandles early decisions fails on nearly every seed, which its hints rely on.
             everyText(Scenes.uneven(trial));
             Deliveries run = Scenes.usual(trial);
-            if (run.endless) throw broken("The servers talk without end.", "This is how the run begins.").beginning(run.trace, 60);
+            if (run.endless) throw broken("servers-talk-without-end", "The servers talk without end.",
+                    "This is how the run begins.").beginning(run.trace, 60);
             everyText(run);
         });
     }
@@ -107,7 +108,7 @@ public final class OrderExercise implements Exercise {
                 List<String> one = run.of(a), other = run.of(b);
                 for (int i = 0; i < Math.min(one.size(), other.size()); i++) {
                     if (one.get(i).equals(other.get(i))) continue;
-                    throw broken("Two orders.", a + " delivers " + listed(one.subList(0, i + 1)) + ", and " + b + " delivers "
+                    throw broken("two-orders", "Two orders.", a + " delivers " + listed(one.subList(0, i + 1)) + ", and " + b + " delivers "
                             + listed(other.subList(0, i + 1)) + "." + run.setting)
                             .upTo(run.trace, run.deliveries.get(a).get(i).event(), run.deliveries.get(b).get(i).event());
                 }
@@ -120,10 +121,11 @@ public final class OrderExercise implements Exercise {
             var seen = new TreeSet<String>();
             for (Deliveries.Delivery d : run.deliveries.getOrDefault(server, List.of())) {
                 if (!run.wanted.contains(d.text())) {
-                    throw broken("No server wanted that.", server + " delivers " + d.text() + "." + run.setting).upTo(run.trace, d.event());
+                    throw broken("no-server-wanted", "No server wanted that.",
+                            server + " delivers " + d.text() + "." + run.setting).upTo(run.trace, d.event());
                 }
                 if (seen.add(d.text())) continue;
-                throw broken("A text is delivered twice.", server + " delivers " + d.text() + " a second time, at "
+                throw broken("text-delivered-twice", "A text is delivered twice.", server + " delivers " + d.text() + " a second time, at "
                         + Times.text(d.event().time()) + "." + run.setting).upTo(run.trace, d.event());
             }
         }
@@ -139,7 +141,7 @@ public final class OrderExercise implements Exercise {
             noneHeldBack(run, server, missing);
             String crash = run.crashed.isEmpty() || !run.setting.isEmpty() ? ""
                     : " " + String.join(", ", run.crashed.stream().map(NodeId::name).toList()) + " had crashed.";
-            throw broken("A text is never delivered.", "When the run ended, " + server + " had not delivered "
+            throw broken("text-never-delivered", "A text is never delivered.", "When the run ended, " + server + " had not delivered "
                     + listed(List.copyOf(missing)) + "." + crash + run.setting).in(run.trace);
         }
     }
@@ -152,7 +154,8 @@ public final class OrderExercise implements Exercise {
         Decision last = heard.stream().filter(d -> d.place() <= stuck.place()).toList().getLast();
         String order = last == stuck ? "" : " The decision for place " + stuck.place() + " arrived before the one for place "
                 + last.place() + ".";
-        throw broken("A decided text is never delivered.", server + " had the decisions for all places up to " + stuck.place()
+        throw broken("decided-text-never-delivered", "A decided text is never delivered.",
+                server + " had the decisions for all places up to " + stuck.place()
                 + ", but never delivered " + stuck.text() + ", the text of that place." + order + run.setting)
                 .in(run.trace, last.event());
     }

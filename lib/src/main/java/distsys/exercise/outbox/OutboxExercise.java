@@ -97,7 +97,8 @@ public final class OutboxExercise implements Exercise {
                 return;
             }
             if (crashes.stream().noneMatch(crash -> crash.seq() > arrival.seq() && crash.time() <= due)) {
-                throw broken("A customer is kept waiting.", "Sale " + sale.id() + " reached the shop at " + Times.text(arrival.time())
+                throw broken("customer-kept-waiting", "A customer is kept waiting.",
+                        "Sale " + sale.id() + " reached the shop at " + Times.text(arrival.time())
                         + ". The shop stayed up for the next 200 ms, but did not send Committed to the customer.").in(run.trace, arrival);
             }
             trial.saw("a sale that a crash interrupts");
@@ -117,7 +118,7 @@ public final class OutboxExercise implements Exercise {
         Report shop = run.report(SHOP, item);
         if (possible.contains(new Row(item, shop.pieces(), shop.price()))) return;
         Row confirmed = possible.iterator().next();
-        throw broken("The shop's row is wrong.", "For the " + item + ", the shop reports " + shop.inWords()
+        throw broken("shop-row-wrong", "The shop's row is wrong.", "For the " + item + ", the shop reports " + shop.inWords()
                 + ". The sales that it confirmed, in the order of their arrival, make " + confirmed.pieces() + " sold, last price "
                 + confirmed.price() + ".").upTo(run.trace, shop.event());
     }
@@ -141,7 +142,8 @@ public final class OutboxExercise implements Exercise {
                 trial.acted();
                 Sale sale = run.saleOf(sold);
                 if (!run.arrivals.containsKey(sale)) {
-                    throw broken("An event describes an unknown sale.", "At " + Times.text(sold.time()) + " the shop sent " + sold.payload()
+                    throw broken("event-describes-unknown-sale", "An event describes an unknown sale.",
+                            "At " + Times.text(sold.time()) + " the shop sent " + sold.payload()
                             + ", but it had received no such sale.").upTo(run.trace, sold);
                 }
                 announced.putIfAbsent(sale, sold);
@@ -151,7 +153,8 @@ public final class OutboxExercise implements Exercise {
                 int pieces = sales.stream().mapToInt(Sale::pieces).sum();
                 Report shop = run.report(SHOP, item);
                 if (pieces <= shop.pieces()) continue;
-                throw broken("An event describes a sale that the shop does not have.", "For the " + item + ", the shop sent events about "
+                throw broken("event-describes-sale-shop", "An event describes a sale that the shop does not have.",
+                        "For the " + item + ", the shop sent events about "
                         + "the sales " + sales.stream().map(Sale::id).toList() + ", which add up to " + pieces + " sold. Its own row ends "
                         + "at " + shop.pieces() + ".").upTo(run.trace, shop.event());
             }
@@ -197,7 +200,8 @@ public final class OutboxExercise implements Exercise {
             if (shop.pieces() == index.pieces() && shop.price() == index.price()) continue;
             String headline = index.pieces() < shop.pieces() ? "The index has counted too little."
                     : index.pieces() > shop.pieces() ? "The index has counted too much." : "The index has the wrong price.";
-            throw broken(headline, "At the deadline, " + Times.text(run.deadline) + ", the shop (n0) and the index (n1) disagree about the "
+            throw broken("index-differs", headline,
+                    "At the deadline, " + Times.text(run.deadline) + ", the shop (n0) and the index (n1) disagree about the "
                     + item + ".").expected(shop.inWords(), index.inWords()).upTo(run.trace, shop.event(), index.event());
         }
     }
@@ -219,7 +223,7 @@ public final class OutboxExercise implements Exercise {
             for (Event sold : run.published) {
                 trial.acted();
                 if (sold.time() <= run.deadline.toNanos()) continue;
-                throw broken("The relay does not stop.", "The deadline was at " + Times.text(run.deadline) + ", and at "
+                throw broken("relay-not-stop", "The relay does not stop.", "The deadline was at " + Times.text(run.deadline) + ", and at "
                         + Times.text(sold.time()) + " the shop still sent " + sold.payload() + ".").upTo(run.trace, sold);
             }
         });

@@ -111,7 +111,8 @@ final class Trading {
     Report report(int store, String item) {
         Report report = reports.get(store).get(Canon.text(new Read(item)));
         if (report != null) return report;
-        throw broken("The run was cut off.", "Your stores used up the 20,000 deliveries and polls of a run before its deadline.")
+        throw broken("run-cut-off", "The run was cut off.",
+                "Your stores used up the 20,000 deliveries and polls of a run before its deadline.")
                 .beginning(trace, 100);
     }
 

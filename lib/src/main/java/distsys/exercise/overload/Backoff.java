@@ -40,7 +40,8 @@ record Backoff(List<Pause> first, List<Pause> second) {
         for (List<Pause> pauses : List.of(first, second)) {
             Pause shortest = pauses.getFirst(), longest = pauses.getLast();
             if (shortest.millis() <= Math.ceil(TOLERANCE * longest.millis())) continue;
-            throw broken("The pauses do not begin at zero.", "With random near 0, at 0.5 and near 1, the pauses after attempt "
+            throw broken("pauses-not-begin-zero", "The pauses do not begin at zero.",
+                    "With random near 0, at 0.5 and near 1, the pauses after attempt "
                     + shortest.attempt() + " ranged from " + shortest.millis() + " to " + longest.millis() + " ms.")
                     .expected("a shortest pause of about 0 ms", shortest.millis() + " ms")
                     .becauseOfCall(shortest.call(), "With random at 0.001, 0.5 and 0.999, this attempt got no shorter pause.");
@@ -51,7 +52,8 @@ record Backoff(List<Pause> first, List<Pause> second) {
         Pause before = first.getLast(), after = second.getLast();
         long doubled = Math.min(Caller.LONGEST_PAUSE, 2 * before.millis());
         if (Math.abs(after.millis() - doubled) <= TOLERANCE * doubled) return;
-        throw broken("The ceiling does not double.", "The longest pause was " + before.millis() + " ms after attempt 1, and "
+        throw broken("ceiling-not-double", "The ceiling does not double.",
+                "The longest pause was " + before.millis() + " ms after attempt 1, and "
                 + after.millis() + " ms after attempt 2.").expected("about " + doubled + " ms", after.millis() + " ms")
                 .becauseOfCall(before.call(), "This was the longest pause after attempt 1.")
                 .becauseOfCall(after.call(), "This was the longest pause after attempt 2.");

@@ -29,12 +29,13 @@ final class Caller {
         randoms[attempt - 1] = (randoms[attempt - 1] + GOLDEN) % 1;
         long pause = policy.failed(attempt, randoms[attempt - 1]);
         if (pause >= 0 && attempt == ATTEMPTS) {
-            throw broken("A request gets too many attempts.", "Attempt " + attempt + " of a request failed, and your client wanted to "
+            throw broken("request-gets-too-many-attempts", "A request gets too many attempts.",
+                    "Attempt " + attempt + " of a request failed, and your client wanted to "
                     + "try again. The limit is " + ATTEMPTS + " attempts, including the first.").against("budget")
                     .expected("GIVE_UP", pause);
         }
         if (pause > LONGEST_PAUSE) {
-            throw broken("A pause is too long.", "After attempt " + attempt + " your client wanted to pause for " + pause
+            throw broken("pause-too-long", "A pause is too long.", "After attempt " + attempt + " your client wanted to pause for " + pause
                     + " ms. The limit is " + LONGEST_PAUSE + " ms.").against("spreads")
                     .expected("at most " + LONGEST_PAUSE, pause);
         }

@@ -106,7 +106,8 @@ public final class RetryBudgetExercise implements Exercise {
             for (Spells.Losses losses : run.losses) {
                 lost.accept(losses.count());
                 if (losses.count() <= 1) continue;
-                var wrong = broken("Rare failures reach the users.", losses.when() + ", at least " + Spells.CALM + " requests in a row "
+                var wrong = broken("rare-failures-reach-users", "Rare failures reach the users.",
+                        losses.when() + ", at least " + Spells.CALM + " requests in a row "
                         + "succeeded. Then " + 2 * Spells.BLOCKS + " of " + Spells.BLOCKS * Spells.BLOCK + " failed at the first attempt, "
                         + "and your client gave up on " + losses.count() + " of them.").expected("at most 1", losses.count());
                 throw RetryStory.gaveUp(wrong, losses);
@@ -151,7 +152,8 @@ public final class RetryBudgetExercise implements Exercise {
             int count = last - first + 1, allowed = allowedRetries(count);
             bursts.accept(retries - count / REQUESTS_PER_RETRY);
             if (retries > allowed) {
-                var wrong = broken("The client retries too much.", "For " + count + " requests in a row, your client made " + retries
+                var wrong = broken("client-retries-too-much", "The client retries too much.",
+                        "For " + count + " requests in a row, your client made " + retries
                         + " retries. This stretch ended in a spell in which " + request.spell() + ".")
                         .expected("at most " + allowed, retries);
                 throw RetryStory.tooMany(wrong, run.requests.subList(first, last + 1));
@@ -188,7 +190,8 @@ public final class RetryBudgetExercise implements Exercise {
                     long least = pauses.get(i), most = pauses.get(i + half);
                     ranges.accept(most - least);
                     if (most - least > WINDOW) continue;
-                    var wrong = broken("Retries would arrive together.", "Of " + pauses.size() + " pauses after attempt " + attempt
+                    var wrong = broken("retries-would-arrive-together", "Retries would arrive together.",
+                            "Of " + pauses.size() + " pauses after attempt " + attempt
                             + ", more than half lasted " + (least == most ? "exactly " : least + " to ") + most
                             + " ms. Clients that fail together would come back together.")
                             .expected("a spread of over " + WINDOW + " ms", most - least + " ms");
@@ -241,7 +244,8 @@ public final class RetryBudgetExercise implements Exercise {
     static void judge(boolean admitted, int ahead, long service, long left) {
         long needed = (ahead + 1) * service;
         if (admitted == needed <= left) return;
-        throw broken(admitted ? "The server does useless work." : "The server refuses useful work.", "admit(" + ahead + ", " + service
+        throw broken("wrong-admission",
+                admitted ? "The server does useless work." : "The server refuses useful work.", "admit(" + ahead + ", " + service
                 + ", " + left + ") returned " + admitted + ". This query would be finished in " + needed + " ms, and its deadline "
                 + (left < 0 ? "passed " + -left + " ms ago." : "is in " + left + " ms."))
                 .expected(!admitted, admitted);
@@ -264,7 +268,7 @@ public final class RetryBudgetExercise implements Exercise {
             var storm = new Storm(trial);
             if (storm.requests > 0) percent.accept(100L * storm.successes / storm.requests);
             if (storm.successes * 10 >= storm.requests * 9) return;
-            var wrong = broken("The outage outlives its cause.",
+            var wrong = broken("outage-outlives-cause", "The outage outlives its cause.",
                     "Of the " + storm.requests + " requests that began 2 to 5 s after the repair, "
                     + storm.successes + " succeeded. Of all the queries that your server admitted, it finished " + storm.wasted
                     + " too late.").expected("at least 90%", 100 * storm.successes / storm.requests + "%");

@@ -60,7 +60,8 @@ final class RetryBudgetStages {
             var outcome = run(trial, new Fault.Crash(Duration.ofMillis(480), null, 0),
                     List.of(() -> new Client(afterSuccesses(trial, 0.5), requests)));
             if (outcome.nodes().get(1) instanceof Client client && client.retries > allowed) {
-                var wrong = broken("The client retries too much.", "The database crashed, and your client made " + client.retries
+                var wrong = broken("client-retries-too-much", "The client retries too much.",
+                        "The database crashed, and your client made " + client.retries
                         + " retries for " + requests + " requests.").expected("at most " + allowed, client.retries).in(outcome.trace());
                 throw RetryStory.retries(wrong, allowed + 1, requests + " requests allow only " + allowed + ".");
             }
@@ -79,7 +80,8 @@ final class RetryBudgetStages {
             var pauses = outcome.nodes().stream().mapToLong(node -> node instanceof Client client ? client.firstPause : -1)
                     .filter(pause -> pause >= 0).summaryStatistics();
             if (pauses.getCount() > 2 && pauses.getMax() - pauses.getMin() <= RetryBudgetExercise.WINDOW) {
-                var wrong = broken("The retries arrive together.", pauses.getCount() + " clients timed out at the same moment, and all "
+                var wrong = broken("retries-arrive-together", "The retries arrive together.",
+                        pauses.getCount() + " clients timed out at the same moment, and all "
                         + "paused for about " + pauses.getMin() + " ms.").in(outcome.trace())
                         .expected("a spread of over " + RetryBudgetExercise.WINDOW + " ms", pauses.getMax() - pauses.getMin() + " ms");
                 throw RetryStory.retries(wrong, (int) pauses.getCount(), "Every first pause was about " + pauses.getMin() + " ms.");
@@ -104,7 +106,7 @@ final class RetryBudgetStages {
             "Return 100 from `failed`. If you already use `random`, multiply first, and cast to `long` afterwards."})
     @DisplayName("A retry comes after a pause")
     void pauses(Trials<OverloadPolicy> trials) {
-        trials.each(trial -> canPause(trial, 1, "The client retries without a pause."));
+        trials.each(trial -> canPause(trial, 1, "client-retries-without-pause", "The client retries without a pause."));
     }
 
     @Property(kind = Kind.GOAL, points = 0, hints = {
@@ -114,7 +116,7 @@ final class RetryBudgetStages {
     @DisplayName("The ceiling of a pause is at least 100 ms")
     void ceiling(Trials<OverloadPolicy> trials) {
         // A little below 100, since random never reaches 1 and an answer may round down to slots of 10 ms.
-        trials.each(trial -> canPause(trial, 90, "The pauses are too short."));
+        trials.each(trial -> canPause(trial, 90, "pauses-too-short", "The pauses are too short."));
     }
 
     @Property(kind = Kind.GOAL, points = 0, hints = {
@@ -136,7 +138,7 @@ final class RetryBudgetStages {
     }
 
     /** Tries both ends of the range, because an answer may just as well use {@code 1 - random}. */
-    private static void canPause(Trial<OverloadPolicy> trial, long millis, String headline) {
+    private static void canPause(Trial<OverloadPolicy> trial, long millis, String id, String headline) {
         long longest = 0;
         for (double random : new double[] {0.001, 0.5, 0.999}) {
             OverloadPolicy policy = trial.make();
@@ -146,6 +148,6 @@ final class RetryBudgetStages {
             longest = Math.max(longest, pause);
         }
         String detail = "With random near 0, at 0.5 and near 1, the longest pause after attempt 1 was " + longest + " ms.";
-        throw broken(headline, detail).expected("about 100 ms or more", longest + " ms").becauseOfCall(trial.lastCall(), detail);
+        throw broken(id, headline, detail).expected("about 100 ms or more", longest + " ms").becauseOfCall(trial.lastCall(), detail);
     }
 }

@@ -51,7 +51,8 @@ public final class LeaseExercise implements Exercise {
             if (isMajority(moment.bound(), moment.replicas())) continue;
             trial.saw("a lease that may be over");
             if (!moment.holds()) continue;
-            throw broken("The lease may be over.", moment.told().get() + "\n" + moment.now() + ": holds() returns true, but only "
+            throw broken("lease-may-over", "The lease may be over.",
+                    moment.told().get() + "\n" + moment.now() + ": holds() returns true, but only "
                     + moment.bound() + " of " + moment.replicas() + " replicas " + (moment.bound() == 1 ? "is" : "are")
                     + " guaranteed to be bound, the master included.")
                     .expected(false, true);
@@ -90,7 +91,8 @@ public final class LeaseExercise implements Exercise {
             if (moment.holds()) continue;
             String why = "a majority has answered one question, and is guaranteed to be bound for another "
                     + Times.text(moment.latest().toMillis() * 1_000_000);
-            throw broken("The lease is not used.", moment.told().get() + "\n" + moment.now() + ": holds() returns false, but " + why + ".")
+            throw broken("lease-not-used", "The lease is not used.",
+                    moment.told().get() + "\n" + moment.now() + ": holds() returns false, but " + why + ".")
                     .expected(true, false);
         }
     }

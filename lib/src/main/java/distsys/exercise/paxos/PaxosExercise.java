@@ -109,7 +109,8 @@ public final class PaxosExercise implements Exercise {
         trials.each(trial -> {
             var synod = Synod.of(trial, false);
             if (synod.claims.isEmpty()) {
-                throw broken("Nothing is chosen.", "No server failed, no message was lost, and in " + Times.text(Synod.END)
+                throw broken("nothing-chosen", "Nothing is chosen.",
+                        "No server failed, no message was lost, and in " + Times.text(Synod.END)
                         + " no server called chosen(…). This is how the run begins.").beginning(synod.trace, BEGINNING);
             }
         });
@@ -150,10 +151,10 @@ public final class PaxosExercise implements Exercise {
             Conduct.Breach breach = Conduct.of(synod.trace);
             // Two chosen values would not tell the learner that the order of ballots is to blame.
             if (breach != null && breach.isTie()) throw violation(breach, synod);
-            agree("Two values are chosen.", synod.claims.stream().map(Claim::deed).toList(), synod);
-            agree("Two values are chosen, but no server knows of both.", synod.choices, synod);
-            agree("One ballot has two values.", synod.clash, synod);
-            agree("One ballot has two attempts.", synod.reuse, synod);
+            agree("two-values-chosen", "Two values are chosen.", synod.claims.stream().map(Claim::deed).toList(), synod);
+            agree("two-values-chosen-but-no-server", "Two values are chosen, but no server knows of both.", synod.choices, synod);
+            agree("one-ballot-two-values", "One ballot has two values.", synod.clash, synod);
+            agree("one-ballot-two-attempts", "One ballot has two attempts.", synod.reuse, synod);
             if (breach != null) throw violation(breach, synod);
         });
     }
@@ -171,14 +172,14 @@ public final class PaxosExercise implements Exercise {
     }
 
     private static Violation violation(Conduct.Breach breach, Synod synod) {
-        return PaxosStory.of(broken(breach.headline(), breach.told()), synod.trace, breach.events().toArray(Event[]::new));
+        return PaxosStory.of(broken("rule-broken", breach.headline(), breach.told()), synod.trace, breach.events().toArray(Event[]::new));
     }
 
-    static void agree(String broken, List<Deed> deeds, Synod synod) {
+    static void agree(String id, String broken, List<Deed> deeds, Synod synod) {
         for (Deed other : deeds) {
             Deed first = deeds.getFirst();
             if (other.value().equals(first.value())) continue;
-            throw PaxosStory.of(broken(broken, "At " + first.told() + ", and at " + other.told() + "."),
+            throw PaxosStory.of(broken(id, broken, "At " + first.told() + ", and at " + other.told() + "."),
                     synod.trace, first.event(), other.event());
         }
     }
@@ -206,7 +207,7 @@ public final class PaxosExercise implements Exercise {
             if (claim.backed() && claim.proposed()) continue;
             String why = claim.proposed() ? "no majority had accepted it in one ballot"
                     : "propose(…) had not been called with it on any server";
-            throw PaxosStory.of(broken(claim.proposed() ? "That was not chosen." : "That was not proposed.",
+            throw PaxosStory.of(broken("unbacked-claim", claim.proposed() ? "That was not chosen." : "That was not proposed.",
                     "At " + claim.deed().told() + ". By then, " + why + "."), synod.trace, claim.deed().event());
         }
     }
@@ -228,10 +229,11 @@ public final class PaxosExercise implements Exercise {
         trials.andOnce(PaxosExercise::outlasts).each(trial -> {
             var synod = Synod.of(trial, true);
             if (synod.endless) {
-                throw broken("The servers talk without end.", "This is how the run begins.").beginning(synod.trace, BEGINNING);
+                throw broken("servers-talk-without-end", "The servers talk without end.",
+                        "This is how the run begins.").beginning(synod.trace, BEGINNING);
             }
             if (!synod.claims.isEmpty()) return;
-            throw broken("Nothing is chosen.", "From " + Times.text(Trouble.OVER) + " to " + Times.text(Synod.END)
+            throw broken("nothing-chosen", "Nothing is chosen.", "From " + Times.text(Trouble.OVER) + " to " + Times.text(Synod.END)
                     + " no message was lost, no server crashed, and a majority of the " + trial.size() + " servers was up.")
                     .expected("a server calls chosen(…)", "nothing").in(synod.trace);
         });
@@ -242,7 +244,8 @@ public final class PaxosExercise implements Exercise {
             var synod = Synod.of(trial, ordeal);
             // A talkative answer may use up the run's events before it has had its chance.
             if (!synod.claims.isEmpty() || synod.endless && synod.trace.end() < ordeal.over.plus(Synod.END).toNanos()) continue;
-            throw broken("Nothing is chosen.", "From " + Times.text(ordeal.over) + " on no message was lost or late, and a majority of "
+            throw broken("nothing-chosen", "Nothing is chosen.",
+                    "From " + Times.text(ordeal.over) + " on no message was lost or late, and a majority of "
                     + "the " + ordeal.servers + " servers was up.").expected("a server calls chosen(…)", "nothing").in(synod.trace);
         }
     }

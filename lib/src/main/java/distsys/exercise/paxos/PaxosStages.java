@@ -24,13 +24,14 @@ final class PaxosStages {
         Conduct.Breach breach = Conduct.of(synod.trace);
         if (breach != null) {
             // In these short runs most ballots have round 1, so a tie is no sign that the comparison is to blame.
-            throw PaxosStory.of(broken(breach.rule(), breach.told()), synod.trace, breach.events().toArray(Event[]::new));
+            throw PaxosStory.of(broken("rule-broken", breach.rule(), breach.told()), synod.trace, breach.events().toArray(Event[]::new));
         }
-        PaxosExercise.agree("One ballot has two values.", synod.clash, synod);
-        PaxosExercise.agree("One ballot has two attempts.", synod.reuse, synod);
+        PaxosExercise.agree("one-ballot-two-values", "One ballot has two values.", synod.clash, synod);
+        PaxosExercise.agree("one-ballot-two-attempts", "One ballot has two attempts.", synod.reuse, synod);
         PaxosExercise.claimsAreBacked(synod);
         if (!synod.claims.isEmpty()) return;
-        throw broken("Nothing is chosen.", "A proposer could reach a majority of the " + scene.servers + " servers, but in "
+        throw broken("nothing-chosen", "Nothing is chosen.",
+                "A proposer could reach a majority of the " + scene.servers + " servers, but in "
                 + Times.text(scene.end) + " no server called chosen(…).").in(synod.trace)
                 .because(PaxosStory.firstRetry(synod.trace), "propose(…) was called for the second time.")
                 .overdue(0, scene.end.toNanos(), "no server called chosen(…)");

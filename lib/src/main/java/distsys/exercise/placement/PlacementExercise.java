@@ -146,7 +146,8 @@ public final class PlacementExercise implements Exercise {
         if (best.leader() != busiest(sites)) trial.saw("a best leader that is not where most writes come from");
         if (waiting <= least + ROUNDING) return;
         int digits = waiting - least < 0.001 ? 6 : 3;
-        throw broken("Clients could wait less.", "For " + servers(trial) + " servers, your plan has " + costs(sites, plan)
+        throw broken("clients-could-wait-less", "Clients could wait less.",
+                "For " + servers(trial) + " servers, your plan has " + costs(sites, plan)
                 + ". A better one has " + costs(sites, best) + ". Writes per second, by city: " + sites.writes() + ".")
                 .expected(ms(least, digits) + " on average", ms(waiting, digits));
     }
@@ -182,17 +183,18 @@ public final class PlacementExercise implements Exercise {
         trial.illustrate(() -> replies(sites, leader, followers, said));
         if (tooShort ? said >= right : said <= right) return;
         String trips = followers.stream().map(f -> sites.roundTrip(leader, f) + " ms").collect(Collectors.joining(", "));
-        throw broken(tooShort ? "The write is not committed yet." : "The write was committed earlier.", "There are " + servers(trial)
+        throw broken("wrong-commit-time",
+                tooShort ? "The write is not committed yet." : "The write was committed earlier.", "There are " + servers(trial)
                 + " servers. The round trips from the leader to its followers take " + trips + ".").expected(right + " ms", said + " ms");
     }
 
     private static Violation wrong(Sites sites, int servers, Plan plan) {
-        if (plan == null) return broken("There is no plan.", "Your place(…) returned null.");
+        if (plan == null) return broken("no-plan", "There is no plan.", "Your place(…) returned null.");
         var all = new ArrayList<>(plan.followers());
         all.add(plan.leader());
         boolean exist = all.stream().allMatch(p -> p >= 0 && p < sites.count());
         if (exist && all.size() == servers && new HashSet<>(all).size() == servers) return null;
-        return broken("That is no plan for " + servers + " servers.", "Yours has " + words(plan) + ". The cities are 0 to "
+        return broken("no-plan", "That is no plan for " + servers + " servers.", "Yours has " + words(plan) + ". The cities are 0 to "
                 + (sites.count() - 1) + ".").expected(servers + " different cities, the leader's included", Plural.of(all.size(), "server")
                 + " in " + new HashSet<>(all).size() + " different cities");
     }

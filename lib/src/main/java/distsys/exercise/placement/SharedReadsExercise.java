@@ -47,7 +47,8 @@ public final class SharedReadsExercise implements Exercise {
     }
 
     private static Violation stale(Lookups run, Event read, Event answer) {
-        Violation wrong = broken("A read is stale.", "A new leader acknowledged db = new at " + Times.text(run.write().time()) + ". "
+        Violation wrong = broken("read-stale", "A read is stale.",
+                "A new leader acknowledged db = new at " + Times.text(run.write().time()) + ". "
                 + read.from() + " asked n0 after that, and n0 answered from its old copy.")
                 .expected("no answer", answer.payload()).upTo(run.trace(), answer)
                 .because(run.write(), "From now on, n0's copy is out of date.").because(read, "This read began after the write.");
@@ -72,13 +73,14 @@ public final class SharedReadsExercise implements Exercise {
                 List<Event> answers = run.answersTo(read);
                 long due = read.time() + 2 * Lookups.ROUND.toNanos();
                 if (answers.isEmpty() || answers.getFirst().time() > due) {
-                    throw broken("A read waits too long.", "The read from " + read.from() + " arrived at " + Times.text(read.time())
+                    throw broken("read-waits-too-long", "A read waits too long.",
+                            "The read from " + read.from() + " arrived at " + Times.text(read.time())
                             + ", and a round takes " + Times.text(Lookups.ROUND.toNanos()) + ".")
                             .expected("an answer by " + Times.text(due), answers.isEmpty() ? "none" : Times.text(answers.getFirst().time()))
                             .in(run.trace(), read).overdue(read.time(), due, read.from() + " got no answer");
                 }
                 if (answers.size() == 1) continue;
-                throw broken("A read is answered again.", read.from() + " asked only once.")
+                throw broken("read-answered-again", "A read is answered again.", read.from() + " asked only once.")
                         .expected("1 answer", Plural.of(answers.size(), "answer")).upTo(run.trace(), answers.get(0), answers.get(1));
             }
         });
@@ -99,7 +101,8 @@ public final class SharedReadsExercise implements Exercise {
             for (int i = 1; i < rounds.size(); i++) {
                 Event first = rounds.get(i - 1), second = rounds.get(i);
                 if (second.time() >= first.time() + Lookups.ROUND.toNanos()) continue;
-                throw broken("Two rounds overlap.", "n0 started a round at " + Times.text(second.time()) + ", before the one from "
+                throw broken("two-rounds-overlap", "Two rounds overlap.",
+                        "n0 started a round at " + Times.text(second.time()) + ", before the one from "
                         + Times.text(first.time()) + " was confirmed.").expected("one round", "two").upTo(run.trace(), first, second);
             }
         });

@@ -75,11 +75,13 @@ public final class BottleneckExercise implements Exercise {
                 100 * uploadShare, 100 * hitRate);
         String expected = text("%,.1f requests a second", capacity);
         if (!Double.isFinite(got) || got <= 0) {
-            throw broken("A capacity must be a positive, finite number.", site).expected(expected, got);
+            throw broken("capacity-must-positive-finite-number", "A capacity must be a positive, finite number.",
+                    site).expected(expected, got);
         }
         String work = text(" At your rate, each read disk gets %,.0f ms of work a second", got * readDisk)
                 + (uploaders == 0 ? ", including the uploads." : text(", and each upload disk %,.0f ms.", got * uploadDisk));
-        throw broken(got > capacity ? "The bottleneck cannot keep up." : "Every disk still has time to spare.", site + work)
+        throw broken("wrong-capacity",
+                got > capacity ? "The bottleneck cannot keep up." : "Every disk still has time to spare.", site + work)
                 .expected(expected, text("%,.1f", got));
     }
 

@@ -55,7 +55,7 @@ final class Proxied {
         told();
         waiting.forEach((key, readersOfKey) -> readersOfKey.forEach((reader, ask) -> {
             if (unanswered == null) {
-                unanswered = broken("A reader waits forever.", reader + "'s request for \"" + key + "\" arrived at "
+                unanswered = broken("reader-waits-forever", "A reader waits forever.", reader + "'s request for \"" + key + "\" arrived at "
                         + Times.text(ask.time()) + ", and the proxy never answered it.").in(trace, ask);
                 Event response = arrived.get(key);
                 if (response != null) unanswered = unanswered.because(response, "This was the store's last response for that key.");
@@ -101,7 +101,8 @@ final class Proxied {
                 triesAgain = true;
                 Event before = open.put(key, e);
                 if (before == null || twice != null) return;
-                twice = broken("The store is asked twice.", "The proxy asked for \"" + key + "\" at " + Times.text(before.time())
+                twice = broken("store-asked-twice", "The store is asked twice.",
+                        "The proxy asked for \"" + key + "\" at " + Times.text(before.time())
                         + " and again at " + Times.text(e.time()) + ", before the store had responded.").upTo(trace, before, e);
             }
             case "SEND Answer" -> {
@@ -123,24 +124,27 @@ final class Proxied {
         Event ask = waiting.getOrDefault(key, Map.of()).get(answer.to()), response = arrived.get(key);
         String at = "At " + Times.text(answer.time()) + " the proxy ";
         if (ask == null) {
-            return broken("That is not what the reader wants.", at + "sent \"" + key + "\" to " + answer.to()
+            return broken("not-what-reader-wants", "That is not what the reader wants.", at + "sent \"" + key + "\" to " + answer.to()
                     + ", which was not waiting for it.").upTo(trace, answer);
         }
         if (response == null || response.seq() < ask.seq()) {
             boolean isGone = value.equals(GONE);
-            return broken(isGone ? "An old failure." : "An old picture.", at + "answered " + answer.to() + "'s request for \"" + key
+            return broken("stale-answer",
+                    isGone ? "An old failure." : "An old picture.", at + "answered " + answer.to() + "'s request for \"" + key
                     + "\" with " + (isGone ? "null" : "a picture") + ", but the store had sent nothing since the request arrived at "
                     + Times.text(ask.time()) + ".").upTo(trace, ask, answer);
         }
         String sent = response.message().text("value");
-        return sent.equals(value) ? null : broken("That is another picture.", at + "answered " + answer.to() + "'s request for \"" + key
+        return sent.equals(value) ? null : broken("another-picture", "That is another picture.",
+                at + "answered " + answer.to() + "'s request for \"" + key
                 + "\" with something else than the store had sent.").expected(sent, value).upTo(trace, response, answer);
     }
 
     /** Whoever waited when the store failed has been told before the next message arrives. */
     private void told() {
         if (!failed.isEmpty() && unanswered == null) {
-            unanswered = broken(triesAgain ? "The proxy tries again instead of passing on a failure." : "A failure is not passed on.", "At "
+            unanswered = broken("failure-not-passed-on",
+                    triesAgain ? "The proxy tries again instead of passing on a failure." : "A failure is not passed on.", "At "
                     + Times.text(failure.time()) + " the store failed to send \"" + failure.message().text("key") + "\". " + failed.first()
                     + " was waiting for it, and the proxy did not tell it.").upTo(trace, failure);
         }

@@ -238,7 +238,8 @@ public final class CartExercise implements Exercise {
     /** Returns what was passed on. */
     private static List<Change> tell(Cart from, Cart to) {
         List<Change> known = from.known();
-        if (known == null) throw broken("Nothing is known.", "known() returned null; an empty list says that there is nothing.");
+        if (known == null) throw broken("nothing-known", "Nothing is known.",
+                "known() returned null; an empty list says that there is nothing.");
         var told = new ArrayList<>(known);
         for (Change change : told) to.hear(change);
         return told;
@@ -347,7 +348,8 @@ public final class CartExercise implements Exercise {
         if (contents != null) {
             sum(all).forEach((item, count) -> {
                 if (count.equals(contents.get(item))) return;
-                throw broken("The contents are wrong.", what).expected(count + " × " + item, contents.getOrDefault(item, 0) + " × " + item);
+                throw broken("contents-wrong", "The contents are wrong.",
+                        what).expected(count + " × " + item, contents.getOrDefault(item, 0) + " × " + item);
             });
         }
         compare(what, all, contents);
@@ -355,6 +357,6 @@ public final class CartExercise implements Exercise {
 
     private static void compare(String what, List<Change> all, Map<String, Integer> contents) {
         Map<String, Integer> expected = sum(all);
-        if (!expected.equals(contents)) throw broken("The contents are wrong.", what).expected(expected, contents);
+        if (!expected.equals(contents)) throw broken("contents-wrong", "The contents are wrong.", what).expected(expected, contents);
     }
 }

@@ -83,7 +83,8 @@ public final class CommitExercise implements Exercise {
             @Override public Violation of(Leader now, int next) {
                 int servers = now.matchIndex().size() + 1, holders = Commits.holders(now, next);
                 if (next <= now.commitIndex() || 2 * holders > servers) return null;
-                return broken("An entry is considered committed without a majority.", words(now, next))
+                return broken("entry-considered-committed-without-majority", "An entry is considered committed without a majority.",
+                        words(now, next))
                         .expected("an entry on at least " + (servers / 2 + 1) + " of " + servers + " servers", "one on " + holders);
             }
         });
@@ -106,7 +107,7 @@ public final class CommitExercise implements Exercise {
                 if (next <= now.commitIndex() || next > now.lastIndex() || now.termAt(next) == now.currentTerm()) return null;
                 // §5.4.2 mentions this exception: if every server has the entry, so has every future leader.
                 if (Commits.holders(now, next) > now.matchIndex().size()) return null;
-                return broken("An entry of an earlier term was committed by counting.", words(now, next))
+                return broken("entry-earlier-term-committed", "An entry of an earlier term was committed by counting.", words(now, next))
                         .expected("an entry of term " + now.currentTerm(),
                                 "one of term " + now.termAt(next));
             }
@@ -127,7 +128,8 @@ public final class CommitExercise implements Exercise {
         judge(trials, new Breach() {
             @Override public Violation of(Follower now, int next) {
                 int most = Math.max(now.commitIndex(), Math.min(now.leaderCommit(), now.lastNewEntry()));
-                return next <= most ? null : broken("A follower commits too much.", words(now, next)).expected("at most " + most, next);
+                return next <= most ? null : broken("follower-commits-too-much", "A follower commits too much.",
+                        words(now, next)).expected("at most " + most, next);
             }
         });
     }
@@ -153,7 +155,8 @@ public final class CommitExercise implements Exercise {
             }
 
             private Violation back(int before, int next, String words) {
-                return next >= before ? null : broken("The commit index went back.", words).expected("at least " + before, next);
+                return next >= before ? null : broken("commit-index-went-back", "The commit index went back.",
+                        words).expected("at least " + before, next);
             }
         });
     }
@@ -186,7 +189,8 @@ public final class CommitExercise implements Exercise {
 
             /** An index that goes back is another property's business. */
             private Violation late(int before, int right, int next, String words) {
-                return next >= right || next < before ? null : broken("Too little is committed.", words).expected(right, next);
+                return next >= right || next < before ? null : broken("too-little-committed", "Too little is committed.",
+                        words).expected(right, next);
             }
         });
     }

@@ -86,7 +86,7 @@ final class CommitStages {
 
         private static Violation wrong(int before, int right, int next, String excess, String details) {
             String shortfall = next < before ? "The commit index went back." : "Too little is committed.";
-            return broken(next > right ? excess : shortfall, details).expected(right, next);
+            return broken("wrong-commit-index", next > right ? excess : shortfall, details).expected(right, next);
         }
     }
 }

@@ -108,7 +108,7 @@ final class Elections {
 
     static Vote checked(Vote vote, Function<Vote, Violation> breach) {
         if (vote.next() == null) {
-            throw broken("There is no ballot.", "Your rule returned null. If nothing changes, return the ballot as it was.");
+            throw broken("no-ballot", "There is no ballot.", "Your rule returned null. If nothing changes, return the ballot as it was.");
         }
         Violation found = breach.apply(vote);
         if (found != null) throw found;

@@ -89,11 +89,13 @@ public final class VoteExercise implements Exercise {
             String got = after == null ? "no vote" : "a vote for " + after + " in term " + v.next().term();
             if (before != null) {
                 return before.equals(after) ? null
-                        : broken("A vote was taken back.", v.words()).expected("the vote for " + before + " stands", got);
+                        : broken("vote-taken-back", "A vote was taken back.",
+                                v.words()).expected("the vote for " + before + " stands", got);
             }
             String allowed = v.asked().term() < v.mine().term() ? "no vote"
                     : "a vote for " + v.asked().candidate() + " in term " + v.asked().term() + ", or none";
-            return after == null || v.isGranted() ? null : broken("A vote for a candidate that does not ask in that term.", v.words())
+            return after == null || v.isGranted() ? null : broken("vote-candidate-not-ask-term",
+                    "A vote for a candidate that does not ask in that term.", v.words())
                     .expected(allowed, got);
         });
     }
@@ -112,7 +114,7 @@ public final class VoteExercise implements Exercise {
         judge(trials, v -> {
             int later = Math.max(v.mine().term(), v.asked().term());
             if (v.next().term() == later) return null;
-            return broken(v.next().term() < later ? "The server is not in the later term." : "The term is wrong.", v.words())
+            return broken("wrong-term", v.next().term() < later ? "The server is not in the later term." : "The term is wrong.", v.words())
                     .expected("term " + later, "term " + v.next().term());
         });
     }
@@ -131,7 +133,7 @@ public final class VoteExercise implements Exercise {
     @DisplayName("No candidate gets the vote of a server whose log is more up to date")
     void upToDate(Trials<VoteRule> trials) {
         judge(trials, v -> !v.isNew() || isUpToDate(v.asked().last(), v.last()) ? null
-                : broken("A vote for a log that is less up to date.", v.words())
+                : broken("vote-log-less-up-date", "A vote for a log that is less up to date.", v.words())
                         .expected("no vote", "a vote for " + v.asked().candidate()));
     }
 
@@ -153,7 +155,8 @@ public final class VoteExercise implements Exercise {
             var vote = new Ballot(v.asked().term(), v.asked().candidate());
             if (v.mine().equals(vote)) return null;                         // to take a vote back is another property's business
             return v.isGranted() || !right(v.mine(), v.last(), v.asked()).equals(vote) ? null
-                    : broken("A candidate was rejected without a reason.", v.words()).expected("a vote for " + vote.votedFor(), "none");
+                    : broken("candidate-rejected-without-reason", "A candidate was rejected without a reason.",
+                            v.words()).expected("a vote for " + vote.votedFor(), "none");
         });
     }
 

@@ -70,16 +70,18 @@ final class VoteStages {
         int later = Math.max(v.mine().term(), v.asked().term());
         if (v.next().term() != later) {
             String note = EarlierRule.note(stage, TERMS, "A server adopts a later term, and ignores an earlier one");
-            return broken("The server is in the wrong term.", v.words() + note).expected("term " + later, "term " + v.next().term());
+            return broken("server-wrong-term", "The server is in the wrong term.",
+                    v.words() + note).expected("term " + later, "term " + v.next().term());
         }
         if (v.asked().term() < later && !v.next().equals(v.mine())) {
             String note = EarlierRule.note(stage, TERMS, "An earlier term changes nothing");
-            return broken("An outdated request changed the vote.", v.words() + note).expected(Vote.who(v.mine()), Vote.who(v.next()));
+            return broken("outdated-request-changed-vote", "An outdated request changed the vote.",
+                    v.words() + note).expected(Vote.who(v.mine()), Vote.who(v.next()));
         }
         boolean carriesOver = v.mine().term() < later && v.next().votedFor() != null && !v.isGranted();
         if (!carriesOver) return null;
         String note = EarlierRule.note(stage, TERMS, "The old vote does not carry over");
-        return broken("An old vote was carried into a new term.", v.words() + note)
+        return broken("old-vote-carried-into", "An old vote was carried into a new term.", v.words() + note)
                 .expected("no vote, or one for " + v.asked().candidate(), "a vote for " + v.next().votedFor());
     }
 
@@ -92,6 +94,6 @@ final class VoteStages {
         else if (right.equals(v.mine())) headline = "A vote was changed within its term.";
         else headline = "A candidate was refused without a reason.";
         String note = dependsOnLogs(v) ? "" : EarlierRule.note(stage, ONE_VOTE, "The first candidate gets the vote, which is final");
-        return broken(headline, v.words() + note).expected(Vote.who(right), Vote.who(v.next()));
+        return broken("wrong-vote", headline, v.words() + note).expected(Vote.who(right), Vote.who(v.next()));
     }
 }

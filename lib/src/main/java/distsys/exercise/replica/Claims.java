@@ -28,9 +28,9 @@ final class Claims {
     private Claims() {}
 
     /** A breach with the run that led to it, in a few lines and as data. */
-    static Violation shown(String headline, String detail, Seen run, Event... marked) {
+    static Violation shown(String id, String headline, String detail, Seen run, Event... marked) {
         String timers = run.isDirected() ? " In this run the check holds timers back, so they may fire late." : "";
-        Violation violation = broken(headline, detail + timers + "\n" + Lines.of(run, marked)).upTo(run.trace(), marked);
+        Violation violation = broken(id, headline, detail + timers + "\n" + Lines.of(run, marked)).upTo(run.trace(), marked);
         return Rulebook.explain(violation, run, Stream.of(marked).mapToLong(Event::seq).max().orElse(0));
     }
 
@@ -47,18 +47,18 @@ final class Claims {
     }
 
     /** The play has just waited for a winner, and there was none. */
-    static Violation nobodyLeads(String headline, String detail, Play play) {
+    static Violation nobodyLeads(String id, String headline, String detail, Play play) {
         Duration since = play.now().minus(Play.PATIENCE);
-        Violation violation = missing(headline, detail, play, since, "no server won an election");
+        Violation violation = missing(id, headline, detail, play, since, "no server won an election");
         return new Stories(play.seen()).noWinner(violation, since.toNanos(), play.now().toNanos());
     }
 
     /** A server has handled the client's request for this note wrongly. */
-    static Violation mishandled(String headline, String detail, Play play, String note, String remark) {
+    static Violation mishandled(String id, String headline, String detail, Play play, String note, String remark) {
         Seen run = play.seen();
         Event arrival = new Stories(run).arrival(note);
-        if (arrival == null) return missing(headline, detail, play, Duration.ZERO, "the client got no answer");
-        return shown(headline, detail, run, arrival).because(arrival, remark)
+        if (arrival == null) return missing(id, headline, detail, play, Duration.ZERO, "the client got no answer");
+        return shown(id, headline, detail, run, arrival).because(arrival, remark)
                 .because(run.last(e -> e.seq() < arrival.seq() && Seen.term(e) > 0), "This server became the leader.");
     }
 
@@ -75,7 +75,7 @@ final class Claims {
         if (!run.isEndless()) return run;
         String detail = String.format(Locale.ROOT, "The run was stopped after %,d events, at %s. %s",
                 run.trace().total(), at(run.trace().events().getLast()), Lines.storm(run));
-        Violation endless = broken("The servers talk without end.", detail);
+        Violation endless = broken("servers-talk-without-end", "The servers talk without end.", detail);
         var stories = new Stories(run);
         Event echo = stories.firstEcho();
         if (echo == null) throw endless.beginning(run.trace(), BEGINNING);
@@ -83,11 +83,11 @@ final class Claims {
     }
 
     /** In this run no server could ever reach a majority. */
-    static void leaderless(Seen run, String headline, String why) {
+    static void leaderless(Seen run, String id, String headline, String why) {
         if (run.leaders().isEmpty()) return;
         Led led = run.leaders().getFirst();
         String detail = "At %s %s won term %d. %s".formatted(at(led.at()), led.who(), led.term(), why);
-        throw shown(headline, detail, run, led.at()).because(led.at(), led.who() + " could not reach a majority in this run.");
+        throw shown(id, headline, detail, run, led.at()).because(led.at(), led.who() + " could not reach a majority in this run.");
     }
 
     /** In this run no leader could reach a majority with a note. */
@@ -95,7 +95,7 @@ final class Claims {
         for (Committed c : run.commits()) {
             if (!isNote(c.command())) continue;
             String detail = "At %s %s committed “%s”. %s".formatted(at(c.at()), c.who(), c.command(), why);
-            throw shown("A note is committed without a majority.", detail, run, c.at())
+            throw shown("note-committed-without-majority", "A note is committed without a majority.", detail, run, c.at())
                     .because(new Stories(run).arrival(c.command()), "").because(c.at(), "The note had not reached a majority.");
         }
     }
@@ -115,7 +115,7 @@ final class Claims {
             if (before == null || before.index() == c.index() || !isNote(c.command())) continue;
             String detail = "The client asked for “%s” once. %s committed it at index %d, and at %s %s committed it at index %d."
                     .formatted(c.command(), before.who(), before.index(), at(c.at()), c.who(), c.index());
-            throw shown("A note has two indexes.", detail, run, before.at(), c.at())
+            throw shown("note-two-indexes", "A note has two indexes.", detail, run, before.at(), c.at())
                     .because(new Stories(run).arrival(c.command()), "The client asked for this note only once.");
         }
         return run;
@@ -136,7 +136,7 @@ final class Claims {
             String detail = "%s leads term %d since %s, and at %s %s wins the same term.".formatted(before.who(), led.term(),
                     at(before.at()),
                     at(led.at()), isSame ? "it" : led.who());
-            throw shown(isSame ? "A term is won twice." : "Two leaders in one term.", detail, run, before.at(), led.at())
+            throw shown("two-winners", isSame ? "A term is won twice." : "Two leaders in one term.", detail, run, before.at(), led.at())
                     .because(before.at(), before.who() + " won term " + led.term() + ".")
                     .because(led.at(), led.who() + " won the same term.");
         }
@@ -156,7 +156,7 @@ final class Claims {
                     c.index(), isLost ? " and told the client so at " + at(told.heard()) : ", at " + at(before.at()), at(c.at()), c.who(),
                             c.quoted());
             String headline = isLost ? "An acknowledged note is lost." : "Two servers disagree.";
-            throw new Stories(run).disagreement(shown(headline, detail, run, before.at(), c.at()), before, c);
+            throw new Stories(run).disagreement(shown("servers-disagree", headline, detail, run, before.at(), c.at()), before, c);
         }
         return run;
     }
@@ -175,14 +175,15 @@ final class Claims {
                 Installed i = installs.removeFirst();
                 Integer before = applied.put(new Life(i.who(), i.life()), i.index());
                 if (before != null && before > i.index()) {
-                    throw shown("A server goes back.", "%s had committed everything up to %d when it took over a snapshot up to %d at %s."
+                    throw shown("server-goes-back", "A server goes back.",
+                            "%s had committed everything up to %d when it took over a snapshot up to %d at %s."
                             .formatted(i.who(), before, i.index(), at(i.at())), run, i.at())
                             .because(lastCommit(run, i.at()), "");
                 }
             }
             int last = applied.getOrDefault(new Life(c.who(), c.life()), 0);
             if (c.index() != last + 1) {
-                throw shown(c.index() <= last ? "A command is applied twice." : "A command is left out.",
+                throw shown("out-of-order", c.index() <= last ? "A command is applied twice." : "A command is left out.",
                         "At %s %s committed index %d, when the next index for its service was %d."
                                 .formatted(at(c.at()), c.who(), c.index(), last + 1), run, c.at())
                         .expected("index " + (last + 1), "index " + c.index()).because(lastCommit(run, c.at()), "")
@@ -211,7 +212,8 @@ final class Claims {
             }
             String right = notes.append(']').toString();
             if (right.equals(i.snapshot())) continue;
-            throw shown("A snapshot is not what it says.", ("%s went on from a snapshot up to %d at %s, and what is in it is not what was "
+            throw shown("snapshot-not-what-says", "A snapshot is not what it says.",
+                    ("%s went on from a snapshot up to %d at %s, and what is in it is not what was "
                     + "committed up to there.").formatted(i.who(), i.index(), at(i.at())), run, i.at()).expected(right, i.snapshot());
         }
         return run;

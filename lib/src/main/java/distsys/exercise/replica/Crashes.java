@@ -198,7 +198,7 @@ final class Crashes {
         String detail = ("At %s n%d answered n%d, which leads a later term than n%d did. Then it restarted, and could reach only n%d. 2 s "
                 + "later n%d has not learnt of that term from it, and still does not tell the client that it no longer leads.")
                 .formatted(Claims.at(answer), follower, next, old, old, old);
-        Violation untold = Claims.missing("An old leader is not told of a later term.", detail, play, back,
+        Violation untold = Claims.missing("old-leader-not-told", "An old leader is not told of a later term.", detail, play, back,
                 "n" + old + " turned no client away");
         throw new Stories(play.seen()).oldLeader(untold, old, back).because(answer, "");
     }

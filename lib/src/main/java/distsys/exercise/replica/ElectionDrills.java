@@ -29,7 +29,8 @@ final class ElectionDrills {
         long wait = requests.get(1).time() - requests.get(0).time();
         for (int i = 2; i < requests.size(); i++) if (requests.get(i).time() - requests.get(i - 1).time() != wait) return;
         String waited = "n0 waited " + Claims.at(Duration.ofNanos(wait));
-        throw Claims.shown("The timeout never changes.", waited + " between any two of its elections.", run, requests.get(2))
+        throw Claims.shown("timeout-never-changes", "The timeout never changes.",
+                waited + " between any two of its elections.", run, requests.get(2))
                 .because(requests.get(1), waited + ".").because(requests.get(2), waited + " again, as it did every time (see rule 2).");
     }
 
@@ -37,7 +38,8 @@ final class ElectionDrills {
     static void bareMajority(Trial<Node<?>> trial) {
         Play play = Play.recorded(trial, 3).cut(2);
         if (play.leader() < 0) {
-            throw Claims.nobodyLeads("A majority elects no leader.", "For 2 s, two of the three servers could reach each other.", play);
+            throw Claims.nobodyLeads("majority-elects-no-leader", "A majority elects no leader.",
+                    "For 2 s, two of the three servers could reach each other.", play);
         }
         Rulebook.require(play.pass(600).seen(), 1, 3, 5);
     }
@@ -50,7 +52,8 @@ final class ElectionDrills {
         Duration won = play.now().minusNanos(1_000);
         Seen run = play.pass(AT_ONCE_MILLIS).seen();
         if (run.sent(won).stream().noneMatch(e -> e.from().index() == old && e.time() <= play.now().toNanos())) {
-            throw Claims.missing("The first heartbeat is late.", "n" + old + " won, but did not tell the others immediately (rule 4).",
+            throw Claims.missing("first-heartbeat-late", "The first heartbeat is late.",
+                    "n" + old + " won, but did not tell the others immediately (rule 4).",
                     play, won, "the winner sent nothing").because(run.first(e -> Seen.term(e) > 0), "");
         }
         play.cut(old).leader();

@@ -149,7 +149,7 @@ public final class ElectionExercise implements LabPart {
             Claims.oneLeader(once(trial, "rivals", Elections::rivals));
             Claims.oneLeader(once(trial, "late", Elections::late));
             Claims.oneLeader(once(trial, "slow", Elections::slow));
-            Claims.leaderless(once(trial, "turns", Elections::turns), MINORITY,
+            Claims.leaderless(once(trial, "turns", Elections::turns), "server-leads-without-majority", MINORITY,
                     "Of five servers, n0 and n1 could hear each other at first, and n0 and n2 after 600 ms: never three.");
         });
     }
@@ -250,7 +250,8 @@ public final class ElectionExercise implements LabPart {
         String detail = "Nothing went wrong in this run, yet %d elections were won. Until a leader stays, no run can show %s."
                 .formatted(calm.leaders().size(), question);
         Led second = calm.leaders().get(1);
-        throw new Stories(calm).replacement(Claims.shown("The leader keeps changing.", detail, calm, second.at()), second).against("stays");
+        throw new Stories(calm).replacement(Claims.shown("leader-keeps-changing", "The leader keeps changing.",
+                detail, calm, second.at()), second).against("stays");
     }
 
     /** If half of the servers elect a leader, a second run without duplicates tells a wrong threshold from a vote counted twice. */
@@ -258,9 +259,10 @@ public final class ElectionExercise implements LabPart {
         Seen twice = once(trial, "halves", t -> Elections.halves(t, 1));
         if (twice.leaders().isEmpty()) return;
         String split = "This run has %d servers, split into two halves of %d".formatted(twice.size(), twice.size() / 2);
-        Claims.leaderless(once(trial, "plain halves", t -> Elections.halves(t, 0)), "Half of the servers are enough to elect a leader.",
+        Claims.leaderless(once(trial, "plain halves", t -> Elections.halves(t, 0)), "half-servers-enough-elect-leader",
+                "Half of the servers are enough to elect a leader.",
                 split + ". Neither half is a majority.");
-        Claims.leaderless(twice, MINORITY, split + ", and every message arrived twice.");
+        Claims.leaderless(twice, "server-leads-without-majority", MINORITY, split + ", and every message arrived twice.");
     }
 
     /** The same run for several properties. */
@@ -279,7 +281,7 @@ public final class ElectionExercise implements LabPart {
         if (each <= BUDGET) return;
         String detail = "In the last second before %s nothing went wrong, and the servers sent %d messages, %d per follower."
                 .formatted(Claims.at(run.trace().events().getLast()), sent.size(), each);
-        throw new Stories(run).chain(Claims.shown("Too many messages.", detail, run, sent.getFirst()), sent.getFirst())
+        throw new Stories(run).chain(Claims.shown("too-many-messages", "Too many messages.", detail, run, sent.getFirst()), sent.getFirst())
                 .because(sent.getFirst(), "In the next second, the servers sent " + sent.size() + " messages.")
                 .expected("at most " + BUDGET, each);
     }

@@ -32,14 +32,17 @@ final class ElectionStages {
             // Slower timeouts than the suggested ones are allowed.
             if (!asksAgain(Claims.notEndless(play.seen()))) play.pass(3_300);
             Seen run = Claims.notEndless(play.seen());
-            Claims.leaderless(run, "A server leads without a majority.", "It could not reach any other server.");
+            Claims.leaderless(run, "server-leads-without-majority", "A server leads without a majority.",
+                    "It could not reach any other server.");
             if (asksAgain(run)) return;
             if (run.sent(Duration.ZERO).isEmpty()) {
-                throw Claims.missing("Nobody asks for votes.", "In 4 s, no server has sent a message to another.", play, Duration.ZERO,
+                throw Claims.missing("nobody-asks-votes", "Nobody asks for votes.",
+                        "In 4 s, no server has sent a message to another.", play, Duration.ZERO,
                         "no server sent a message");
             }
             Event last = run.sent(Duration.ZERO).getLast();
-            throw Claims.missing("Candidates give up after one election.", "The requests were lost, and nobody asked again.", play,
+            throw Claims.missing("candidates-give-up", "Candidates give up after one election.",
+                    "The requests were lost, and nobody asked again.", play,
                     Duration.ofNanos(last.time()), "no server asked again").because(last, "This was the last request for votes.");
         });
     }
@@ -166,7 +169,8 @@ final class ElectionStages {
         Play play = Play.recorded(trial, trial.size()).pass(2_000);
         Seen run = play.seen();
         for (Event e : run.trace().events()) {
-            if (Seen.line(e).equals("leads term 0")) throw Claims.shown(e.node() + " called leads(0).", "Terms count from 1.", run, e);
+            if (Seen.line(e).equals("leads term 0")) throw Claims.shown("leads-term-zero",
+                    e.node() + " called leads(0).", "Terms count from 1.", run, e);
         }
         String why = "That call is how the checks know who has won.";
         List<Event> sent = run.sent(play.now().minusSeconds(1));
@@ -174,11 +178,11 @@ final class ElectionStages {
         if (beating.size() == 1) {
             NodeId leader = beating.getFirst();
             Event heartbeat = sent.stream().filter(e -> e.from().equals(leader)).findFirst().orElseThrow();
-            throw Claims.shown(leader + " sends heartbeats but never called leads(term).", why, run, heartbeat);
+            throw Claims.shown("heartbeats-unannounced", leader + " sends heartbeats but never called leads(term).", why, run, heartbeat);
         }
         for (Event e : run.trace().events()) {
             if (!"LEADER".equals(run.trace().changes().getOrDefault(e.seq(), Map.of()).get("role"))) continue;
-            throw Claims.shown(e.node() + " became the leader but never called leads(term).", why, run, e);
+            throw Claims.shown("win-unannounced", e.node() + " became the leader but never called leads(term).", why, run, e);
         }
     }
 

@@ -112,7 +112,8 @@ final class Elections {
             if (next.at().time() <= first.at().time() + settled.toNanos()) continue;
             String detail = "%s won term %d at %s. No link was cut and no server crashed, yet at %s %s won term %d.%s"
                     .formatted(first.who(), first.term(), Claims.at(first.at()), Claims.at(next.at()), next.who(), next.term(), why);
-            throw new Stories(run).replacement(Claims.shown("A leader is replaced for nothing.", detail, run, first.at(), next.at()), next);
+            throw new Stories(run).replacement(Claims.shown("leader-replaced-nothing", "A leader is replaced for nothing.",
+                    detail, run, first.at(), next.at()), next);
         }
     }
 
@@ -131,7 +132,8 @@ final class Elections {
             String detail = "%s had led and was isolated, so %s leads since %s. At %s the network healed, and at %s %s won term %d."
                     .formatted(old.who(), next.who(), Claims.at(next.at()), Claims.at(healed.getFirst()), Claims.at(led.at()), led.who(),
                             led.term());
-            throw new Stories(run).replacement(Claims.shown("A leader is replaced for nothing.", detail, run, next.at(), led.at()), led);
+            throw new Stories(run).replacement(Claims.shown("leader-replaced-nothing", "A leader is replaced for nothing.",
+                    detail, run, next.at(), led.at()), led);
         }
     }
 
@@ -139,7 +141,7 @@ final class Elections {
 
     static void soon(Trial<Node<?>> trial) {
         var play = Play.calm(trial);
-        led(FIRST, play, play.leader(), "since the servers started");
+        led("nobody-wins-first-election", FIRST, play, play.leader(), "since the servers started");
         if (trial.length() < 3) afterShortOutage(trial);
         else afterLongOutage(trial);
     }
@@ -163,7 +165,8 @@ final class Elections {
 
     private static void afterOutage(Play alone) {
         alone.heal();
-        led("Nobody leads after an outage.", alone, alone.leader(), "since the servers can reach each other again");
+        led("nobody-leads-after-outage", "Nobody leads after an outage.",
+                alone, alone.leader(), "since the servers can reach each other again");
     }
 
     /** Three servers are isolated for minutes. If all of them are ever silent for 2 s, the outage ends just as that silence begins. */
@@ -175,7 +178,8 @@ final class Elections {
             if (sent.get(i).time() <= last.plus(Play.PATIENCE).plusMillis(100).toNanos()) continue;
             // By then the last requests are lost. There are more events now, so that the run cannot end for lack of them.
             Play play = new Play(trial, 3, settings.withEvents(40_000)).cutAll().pass((int) last.toMillis() + 50).heal();
-            led("Nobody leads after a long outage.", play, play.leader(), "since the servers can reach each other again");
+            led("nobody-leads-after-long-outage", "Nobody leads after a long outage.",
+                    play, play.leader(), "since the servers can reach each other again");
             return;
         }
     }
@@ -183,9 +187,9 @@ final class Elections {
     static void crash(Trial<Node<?>> trial) {
         Play play = Play.calm(trial);
         int first = play.leader();
-        led(FIRST, play, first, "since the servers started");
+        led("nobody-wins-first-election", FIRST, play, first, "since the servers started");
         play.pass(60).crash(first);
-        led(REPLACED, play, play.leader(first), "since n" + first + " crashed");
+        led("nobody-takes-over", REPLACED, play, play.leader(first), "since n" + first + " crashed");
     }
 
     /** Each leader is cut off until the next one leads, more often than there are servers: somebody must lead a second time. */
@@ -196,7 +200,7 @@ final class Elections {
             int before = leader;
             play.pass(30).heal().pass(20).cut(before);
             leader = play.leader(before);
-            led(REPLACED, play, leader, "since n" + before + " was isolated");
+            led("nobody-takes-over", REPLACED, play, leader, "since n" + before + " was isolated");
         }
     }
 
@@ -210,7 +214,7 @@ final class Elections {
         int second = play.leader();
         if (second < 0) return;
         play.pass(30).heal().cut(others, List.of(first), true).crash(second);
-        led(REPLACED, play, play.leader(second), "since n" + second + " crashed (n" + first
+        led("nobody-takes-over", REPLACED, play, play.leader(second), "since n" + second + " crashed (n" + first
                 + ", which led before, still sends messages, and receives none)");
     }
 
@@ -225,7 +229,8 @@ final class Elections {
         play.pass(20).heal().cutAll().await(e -> e.kind() == Kind.SEND && e.node().index() == third);
         // Long enough for a heartbeat and its answer, too short for the third server to ask for votes again.
         play.pass(12).heal().cut(List.of(first), List.of(second), false).pass(100).crash(third).heal();
-        led(REPLACED, play, play.leader(third), "since n%d crashed (n%d and n%d, which have both led before, can reach each other)"
+        led("nobody-takes-over", REPLACED,
+                play, play.leader(third), "since n%d crashed (n%d and n%d, which have both led before, can reach each other)"
                 .formatted(third, first, second));
     }
 
@@ -248,12 +253,13 @@ final class Elections {
         String detail = ("n%d leads a later term. Since %s, n%d has been able to reach all servers but that one, and they answer it. In "
                 + "the last second it still sent %d messages to n%d, as a leader does. The last one was %s.")
                 .formatted(second, Claims.at(back), first, sent.size(), other, Lines.shortened(sent.getLast()));
-        throw new Stories(run).oldLeader(Claims.shown("An old leader does not step down.", detail, run, sent.getLast()), first, back)
+        throw new Stories(run).oldLeader(Claims.shown("old-leader-not-step-down", "An old leader does not step down.",
+                detail, run, sent.getLast()), first, back)
                 .because(sent.getLast(), "n" + first + " was still sending as often as a leader does.");
     }
 
-    private static void led(String headline, Play play, int leader, String since) {
+    private static void led(String id, String headline, Play play, int leader, String since) {
         if (leader >= 0) return;
-        throw Claims.nobodyLeads(headline, "For 2 s " + since + ", no server has won an election and called leads(…).", play);
+        throw Claims.nobodyLeads(id, headline, "For 2 s " + since + ", no server has won an election and called leads(…).", play);
     }
 }

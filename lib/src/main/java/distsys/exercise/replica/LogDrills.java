@@ -27,7 +27,8 @@ final class LogDrills {
         Duration healed = play.pass(30).heal().now();
         Predicate<Event> arrives = e -> e.kind() == Kind.DELIVER && e.node().index() == follower && e.payload().contains('"' + note + '"');
         if (play.await(arrives) != null || play.seen().has(follower, note)) return;
-        Violation late = Claims.missing("A lost note is not sent again.", "n%d missed “%s” in a short partition.".formatted(follower, note),
+        Violation late = Claims.missing("lost-note-not-sent-again", "A lost note is not sent again.",
+                "n%d missed “%s” in a short partition.".formatted(follower, note),
                 play, healed, "the note did not reach n" + follower);
         var stories = new Stories(play.seen());
         throw stories.stuck(late, follower, play.now().toNanos()).because(stories.arrival(note), "");
@@ -94,7 +95,8 @@ final class LogDrills {
         int behind = play.others(leader).getFirst();
         if (!Logs.note(play.fault(new Fault.ClockDrift(play.now(), behind, 1.5)).cut(behind), leader)) return;
         if (play.pass(300).crash(leader).heal().leader() >= 0) return;
-        throw Claims.nobodyLeads("Nobody takes over.", ("n%d has crashed. n%d lacks a note, so it cannot win, but its fast clock makes it "
+        throw Claims.nobodyLeads("nobody-takes-over", "Nobody takes over.",
+                ("n%d has crashed. n%d lacks a note, so it cannot win, but its fast clock makes it "
                 + "ask often. For 2 s the third server has not won either.").formatted(leader, behind), play);
     }
 }

@@ -263,7 +263,8 @@ public final class LogExercise implements LabPart {
             if (length > SHORT) {
                 String detail = "For a second the client has asked for nothing, and a message has %d characters on average, such as %s."
                         .formatted(length, Lines.shortened(sent.getFirst()));
-                throw Claims.shown("Old news is told again.", detail, run, sent.getFirst()).expected("at most " + SHORT, length)
+                throw Claims.shown("old-news-told-again", "Old news is told again.",
+                        detail, run, sent.getFirst()).expected("at most " + SHORT, length)
                         .because(run.commits().getLast().at(), "This was the last commit.")
                         .because(sent.getFirst(), "Nothing new was asked for, yet messages averaged " + length + " characters from here.");
             }

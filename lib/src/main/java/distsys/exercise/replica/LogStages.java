@@ -31,17 +31,19 @@ final class LogStages {
             Duration asked = play.now();
             Seen run = Claims.notEndless(play.pass(Play.PASSED_ON).seen());
             if (run.isRefused(note) && run.leaders().size() == 1) {
-                throw Claims.mishandled("The leader turns a client away.", "n" + leader + " leads, but its propose(…) returned 0.", play,
+                throw Claims.mishandled("leader-turns-client-away", "The leader turns a client away.",
+                        "n" + leader + " leads, but its propose(…) returned 0.", play,
                         note, "The leader turned the client away.");
             }
             if (!run.isRefused(misdirected)) {
-                throw Claims.mishandled("A follower takes notes.", "n" + follower + " does not lead, so propose(…) must return 0.", play,
+                throw Claims.mishandled("follower-takes-notes", "A follower takes notes.",
+                        "n" + follower + " does not lead, so propose(…) must return 0.", play,
                         misdirected, "This server did not turn the client away.");
             }
             for (int server : play.others(leader)) {
                 if (wasSent(play.seen(), server, note) || wasSent(play.pass(2_000).seen(), server, note)) continue;
                 String what = "no message to n%d contained “%s”".formatted(server, note);
-                Violation late = Claims.missing("A note is not sent on.", "For 2 s, " + what + ".", play, asked, what);
+                Violation late = Claims.missing("note-not-sent", "A note is not sent on.", "For 2 s, " + what + ".", play, asked, what);
                 throw new Stories(play.seen()).journey(late, note, play.now().toNanos());
             }
         });

@@ -27,7 +27,8 @@ final class Progress {
     static void asked(Trial<Node<?>> trial) {
         Play play = Play.calm(trial);
         int leader = play.leader();
-        if (leader < 0) throw Claims.nobodyLeads("Nobody wins the first election.", "2 s after the start no server leads.", play);
+        if (leader < 0) throw Claims.nobodyLeads("nobody-wins-first-election", "Nobody wins the first election.",
+                "2 s after the start no server leads.", play);
         List<Integer> followers = play.others(leader);
         String refused = play.pass(60).ask(followers.getLast());
         play.crash(followers.getFirst());
@@ -36,7 +37,8 @@ final class Progress {
         if (play.seen().isRefused(refused)) return;
         int asked = followers.getLast();
         String detail = "n%d leads. The client asked n%d to note “%s”, and was not told that n%d does not lead.";
-        throw Claims.mishandled("A follower takes notes.", detail.formatted(leader, asked, refused, asked), play, refused,
+        throw Claims.mishandled("follower-takes-notes", "A follower takes notes.",
+                detail.formatted(leader, asked, refused, asked), play, refused,
                 "This server did not turn the client away.");
     }
 
@@ -94,7 +96,8 @@ final class Progress {
         String detail = ("n%d led, until it was isolated and n%d was elected. It can reach all other servers again, and they answer it. "
                 + "From %s on the client asked it for %d notes, and was not told that it does not lead.")
                 .formatted(first, second, Claims.at(since), asked.size());
-        Violation waiting = Claims.missing("An old leader keeps its clients waiting.", detail, play, since, "the client got no answer");
+        Violation waiting = Claims.missing("old-leader-keeps-clients-waiting", "An old leader keeps its clients waiting.",
+                detail, play, since, "the client got no answer");
         throw new Stories(play.seen()).oldLeader(waiting, first, since);
     }
 
@@ -152,7 +155,8 @@ final class Progress {
         if (!Logs.note(play, next)) return;
         play.crash(next).heal();
         if (play.leader() >= 0) return;
-        throw Claims.nobodyLeads("Nobody takes over.", ("n%d has crashed. n%d has three notes that no other server has, n%d has a later "
+        throw Claims.nobodyLeads("nobody-takes-over", "Nobody takes over.",
+                ("n%d has crashed. n%d has three notes that no other server has, n%d has a later "
                 + "one, and for 2 s neither has won.").formatted(next, old, play.others(old, next).getFirst()), play);
     }
 
@@ -166,7 +170,8 @@ final class Progress {
         if (!Logs.note(play, leader)) return;
         play.fault(new Fault.ClockDrift(play.now(), behind, 1)).crash(leader).heal();
         if (play.leader() >= 0) return;
-        throw Claims.nobodyLeads("Nobody takes over.", ("n%d has crashed. n%d lacks a note, so it cannot win, but its clock is fast, "
+        throw Claims.nobodyLeads("nobody-takes-over", "Nobody takes over.",
+                ("n%d has crashed. n%d lacks a note, so it cannot win, but its clock is fast, "
                 + "and it asks for votes twice as often as others do. For 2 s the third server has not won either.")
                         .formatted(leader, behind), play);
     }
@@ -189,7 +194,8 @@ final class Progress {
         }
         String detail = "Everything up to index %d is committed, and n%d has been running again since %s. 2 s later it has neither "
                 + "committed that index nor installed a snapshot that contains it.";
-        Violation late = Claims.missing("A restarted server does not catch up.", detail.formatted(index, server, Claims.at(since)), play,
+        Violation late = Claims.missing("restarted-server-not-catch-up", "A restarted server does not catch up.",
+                detail.formatted(index, server, Claims.at(since)), play,
                 since, "n" + server + " did not reach index " + index);
         throw new Stories(play.seen()).stuck(late, server, play.now().toNanos())
                 .because(play.seen().last(e -> e.kind() == Kind.RESTART && e.node().index() == server), "");
@@ -218,7 +224,7 @@ final class Progress {
         }
         String detail = ("Since %s a majority can be reached. Eight times the client has asked every server to note something, and at %s "
                 + "none has confirmed it.").formatted(Claims.at(since), Claims.at(play.now()));
-        Violation late = Claims.missing("No client is answered.", detail, play, since, "no note was confirmed");
+        Violation late = Claims.missing("no-client-answered", "No client is answered.", detail, play, since, "no note was confirmed");
         var stories = new Stories(run);
         long until = play.now().toNanos();
         // If all servers refused the last round of requests, none of them leads.
@@ -244,7 +250,7 @@ final class Progress {
         // The story shows the request when it arrives, so the verdict must give the same time.
         Event arrival = stories.arrival(text);
         Duration asked = arrival == null ? sent : Duration.ofNanos(arrival.time());
-        Violation late = Claims.missing("A client is not answered.",
+        Violation late = Claims.missing("client-not-answered", "A client is not answered.",
                 ("n%d leads, and at %s the client asked it to note “%s”. By %s, no server has confirmed it.")
                         .formatted(leader, Claims.at(asked), text, Claims.at(play.now())),
                 play, asked, "“" + text + "” was not confirmed");
@@ -252,7 +258,8 @@ final class Progress {
     }
 
     private static Violation behind(Play play, int server, String text, Duration since) {
-        Violation late = Claims.missing("A server does not catch up.", ("“%s” is committed, and n%d can be reached since "
+        Violation late = Claims.missing("server-not-catch-up", "A server does not catch up.",
+                ("“%s” is committed, and n%d can be reached since "
                 + "%s. 2 s later it has not committed it.").formatted(text, server, Claims.at(since)), play, since,
                 "n" + server + " did not commit “" + text + "”");
         var stories = new Stories(play.seen());

@@ -63,7 +63,8 @@ final class Rulebook {
         for (Breach breach : breaches(run, Long.MAX_VALUE, true)) {
             if (!List.of(rules).contains(breach.rule())) continue;
             String detail = "At %s %s.".formatted(Claims.at(breach.at()), breach.fact());
-            throw breach.addTo(Violation.broken("A server breaks rule " + breach.rule() + ".", detail).upTo(run.trace(), breach.at()));
+            throw breach.addTo(Violation.broken("rule-broken",
+                    "A server breaks rule " + breach.rule() + ".", detail).upTo(run.trace(), breach.at()));
         }
     }
 }

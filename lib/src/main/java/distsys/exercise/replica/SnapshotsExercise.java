@@ -101,7 +101,7 @@ public final class SnapshotsExercise implements LabPart {
             for (Event e : run.trace().events()) {
                 int size = Seen.onDisk(e);
                 if (size <= ROOM) continue;
-                throw Claims.shown("The log grows and grows.", "At " + Claims.at(e) + ", right after " + e.node()
+                throw Claims.shown("log-grows-and-grows", "The log grows and grows.", "At " + Claims.at(e) + ", right after " + e.node()
                         + " was given a snapshot, its disk holds "
                         + size + " characters.", run, e).expected("at most " + ROOM, size)
                         .because(e, "After compact(…) had returned, the disk still held " + size + " characters (see rule 16).");

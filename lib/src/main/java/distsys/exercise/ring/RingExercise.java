@@ -108,7 +108,8 @@ public final class RingExercise implements Exercise {
         NodeId owner = whole(there, key, 1, directory).getFirst();
         List<NodeId> all = whole(there, key, there.size(), directory);
         if (all.getFirst().equals(owner)) return;
-        throw broken("The owner does not come first.", "replicas(" + key + ", 1) returned [" + owner + "], so that is the key's owner. But "
+        throw broken("owner-not-come-first", "The owner does not come first.",
+                "replicas(" + key + ", 1) returned [" + owner + "], so that is the key's owner. But "
                 + "replicas(" + key + ", " + there.size() + ") returned " + all + ".");
     }
 
@@ -117,7 +118,8 @@ public final class RingExercise implements Exercise {
         int right = Math.min(count, there.size());
         boolean known = found != null && new HashSet<>(there).containsAll(found);
         if (known && found.size() == right && new HashSet<>(found).size() == right) return found;
-        throw broken("A key is on the wrong servers.", (there.isEmpty() ? "There are no servers" : "The servers are " + there)
+        throw broken("key-wrong-servers", "A key is on the wrong servers.",
+                (there.isEmpty() ? "There are no servers" : "The servers are " + there)
                 + ", and replicas(" + key + ", " + count + ") was called.")
                 .expected(right == 0 ? "an empty list" : right == 1 ? "one of them" : right + " different ones of them", found);
     }
@@ -157,7 +159,8 @@ public final class RingExercise implements Exercise {
     private static void stays(long key, List<NodeId> without, List<NodeId> with, NodeId server, boolean joined) {
         List<NodeId> others = with.stream().filter(s -> !server.equals(s)).toList();
         if (others.size() <= without.size() && others.equals(without.subList(0, others.size()))) return;
-        throw broken("A key has moved between servers that stayed.", "The key " + key + " was on " + (joined ? without : with) + ". Then "
+        throw broken("key-moved-between-servers-stayed", "A key has moved between servers that stayed.",
+                "The key " + key + " was on " + (joined ? without : with) + ". Then "
                 + server + (joined ? " joined" : " left") + ", and the key was on " + (joined ? with : without) + ".");
     }
 
@@ -186,7 +189,8 @@ public final class RingExercise implements Exercise {
         if (Fleet.isDivided(one)) trial.acted();
         for (long key : fleet.keys()) {
             if (one.get(key).equals(other.get(key))) continue;
-            throw broken("Two clients look for a key in different places.", "Both rings have the servers " + fleet.weights()
+            throw broken("two-clients-look-key", "Two clients look for a key in different places.",
+                    "Both rings have the servers " + fleet.weights()
                     + ". In the second ring they joined in the opposite order, and " + fleet.last() + " had been there before with a "
                     + "different weight. That ring had already answered some lookups when its last server joined. The key is " + key + ".")
                     .expected(one.get(key), other.get(key));
@@ -218,7 +222,8 @@ public final class RingExercise implements Exercise {
             double share = owned / (double) SAMPLE;
             percent.accept(Math.round(100 * share));
             if (share >= LEAST && share <= MOST) return;
-            throw broken("The shares do not follow the weights.", light + " has weight " + weight + " and " + heavy + " has weight "
+            throw broken("shares-not-follow-weights", "The shares do not follow the weights.",
+                    light + " has weight " + weight + " and " + heavy + " has weight "
                     + 3 * weight + ", so of " + SAMPLE + " keys about a quarter should be on " + light + ".").expected("about "
                     + SAMPLE / 4, owned);
         });
@@ -236,7 +241,8 @@ public final class RingExercise implements Exercise {
             long key = fleet.draw();
             if (!Objects.equals(less.replicas(key, 1), more.replicas(key, 1))) return;
         }
-        throw broken("A greater weight makes no difference.", "Next to a server with weight " + Fleet.HEAVIEST / 2 + ", " + fleet.another()
+        throw broken("greater-weight-makes-no-difference", "A greater weight makes no difference.",
+                "Next to a server with weight " + Fleet.HEAVIEST / 2 + ", " + fleet.another()
                 + " gets exactly the same keys with weight " + Fleet.HEAVIEST + " as with weight " + (Fleet.HEAVIEST - 1) + ".");
     }
 

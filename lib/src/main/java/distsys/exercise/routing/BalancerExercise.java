@@ -78,7 +78,8 @@ public final class BalancerExercise implements Exercise {
     private static double losesFew(Site site, String situation) {
         Predicate<Request> lost = r -> !r.succeeded();
         if (site.percent(lost) <= LOST_PERCENT) return site.percent(lost);
-        throw broken("Too many requests were lost.", situation + " Of " + site.requests.size() + " requests, " + site.count(lost)
+        throw broken("too-many-requests-lost", "Too many requests were lost.",
+                situation + " Of " + site.requests.size() + " requests, " + site.count(lost)
                 + " failed or timed out, " + worst(site, lost) + ".")
                 .expected("at most " + site.requests.size() * LOST_PERCENT / 100, site.count(lost));
     }
@@ -97,7 +98,8 @@ public final class BalancerExercise implements Exercise {
 
     private static void sharesNothing(Trial<Picker> trial) {
         if (picks(trial, 0).equals(picks(trial, 1))) return;
-        throw broken("A picker depends on something outside itself.", "Two pickers got the same seed and the same calls, but chose "
+        throw broken("picker-depends-something-outside-itself", "A picker depends on something outside itself.",
+                "Two pickers got the same seed and the same calls, but chose "
                 + "different servers. Use no static fields, and draw all random numbers from the seed.");
     }
 
@@ -176,7 +178,8 @@ public final class BalancerExercise implements Exercise {
     private static long isBack(Site site, String fault) {
         long got = site.count(r -> r.server() == site.odd && r.sent() >= BACK_MS);
         if (got >= BACK_REQUESTS) return got;
-        throw broken("A repaired server is hardly used.", "Server " + site.odd + " " + fault + " until 2 s, and was healthy from then on. "
+        throw broken("repaired-server-hardly-used", "A repaired server is hardly used.",
+                "Server " + site.odd + " " + fault + " until 2 s, and was healthy from then on. "
                 + "Between 6 s and 8 s it got " + got + " of " + site.count(r -> r.sent() >= BACK_MS) + " requests.")
                 .expected("at least " + BACK_REQUESTS, got);
     }
@@ -206,7 +209,8 @@ public final class BalancerExercise implements Exercise {
             double mean = counts.stream().mapToLong(got -> got).average().orElseThrow();
             results.accept(mean);
             if (mean <= COLD_REQUESTS) return;
-            throw broken("A cold server got too much work.", "In the second that began with its first request after the repair, it got "
+            throw broken("cold-server-got", "A cold server got too much work.",
+                    "In the second that began with its first request after the repair, it got "
                     + "these numbers of requests, one for each run: " + counts + ".")
                     .expected("at most " + COLD_REQUESTS + " on average", Math.round(10 * mean) / 10.0);
         });
@@ -231,7 +235,8 @@ public final class BalancerExercise implements Exercise {
             Predicate<Request> late = r -> r.took() > P99_MS;
             results.accept(100 - site.percent(late));
             if (site.percent(late) <= 1) return;
-            throw broken("Requests piled up.", "The database failed at 1 s. Server " + site.odd + " alone kept working until 3 s, and "
+            throw broken("requests-piled-up", "Requests piled up.",
+                    "The database failed at 1 s. Server " + site.odd + " alone kept working until 3 s, and "
                     + "then it returned errors too. Of " + site.requests.size() + " requests, " + site.count(late)
                     + " had no response within " + P99_MS + " ms, " + worst(site, late) + ".")
                     .expected("at most " + site.requests.size() / 100, site.count(late));

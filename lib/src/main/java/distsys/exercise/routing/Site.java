@@ -92,7 +92,7 @@ final class Site {
     private void send(double now, Loads loads) {
         int balancer = draws.nextInt(pickers.size()), server = pickers.get(balancer).pick((long) now, loads);
         if (server < 0 || server >= SERVERS) {
-            throw broken("There is no such server.", "At " + (long) now + " ms, pick returned " + server
+            throw broken("no-such-server", "There is no such server.", "At " + (long) now + " ms, pick returned " + server
                     + ". It must return a number from 0 to " + (SERVERS - 1) + ", even if every server seems to be broken.");
         }
         Request request;

@@ -111,7 +111,7 @@ public final class StubExercise implements Exercise {
             for (Served served : run) {
                 if (!served.waits()) trial.saw("a copy whose answer has been received");
                 if (served.times() < 2) continue;
-                throw wrong("A request is carried out twice.", served, run)
+                throw wrong("request-carried-out-twice", "A request is carried out twice.", served, run)
                         .becauseOfCall(served.call(), "Its work has now been done " + served.times() + " times.")
                         .expected("once", served.times() + " times");
             }
@@ -136,7 +136,7 @@ public final class StubExercise implements Exercise {
         judge(trials, (_, run) -> {
             for (Served served : run) {
                 if (served.isRight()) continue;
-                throw wrong(served.waits() ? "That is not the answer." : "The client already has that answer.", served, run)
+                throw wrong("wrong-answer", served.waits() ? "That is not the answer." : "The client already has that answer.", served, run)
                         .becauseOfCall(served.call(), "The result should be: " + served.expected() + ".")
                         .expected(served.expected(), served.answer());
             }
@@ -160,10 +160,10 @@ public final class StubExercise implements Exercise {
             boolean isRight = run.stream().allMatch(Served::isRight);
             for (Served served : run) {
                 if (isRight && served.remembered() < served.needed()) {
-                    throw miscounted("remembered() is too small.", served, run);
+                    throw miscounted("remembered-too-small", "remembered() is too small.", served, run);
                 }
                 if (served.remembered() > served.needed()) {
-                    throw miscounted("Too much is remembered.", served, run);
+                    throw miscounted("too-much-remembered", "Too much is remembered.", served, run);
                 }
             }
         });
@@ -179,14 +179,14 @@ public final class StubExercise implements Exercise {
                 });
     }
 
-    private static Violation miscounted(String headline, Served served, List<Served> run) {
+    private static Violation miscounted(String id, String headline, Served served, List<Served> run) {
         String needed = Plural.of(served.needed(), "answer");
-        return wrong(headline, served, run).expected(needed + " that the clients can ask for again", served.remembered())
+        return wrong(id, headline, served, run).expected(needed + " that the clients can ask for again", served.remembered())
                 .becauseOfCall(served.call() + 1, "The clients can still ask for " + needed + ".");
     }
 
     /** Names the request's first copy, its client's highest {@code heard}, and the request whose answer it got, if that is another. */
-    private static Violation wrong(String headline, Served last, List<Served> run) {
+    private static Violation wrong(String id, String headline, Served last, List<Served> run) {
         Copy copy = last.copy();
         List<Served> soFar = run.subList(0, run.indexOf(last) + 1);
         List<Served> own = soFar.stream().filter(one -> one.copy().client().equals(copy.client())).toList();
@@ -196,7 +196,7 @@ public final class StubExercise implements Exercise {
                 .findFirst().orElse(first);
         String name = copy.client() + "'s request " + copy.number();
         String arrival = name + (first == last ? " arrives for the first time." : last.waits() ? " arrives again." : " arrives late.");
-        Violation found = broken(headline, arrival + " That is call " + Plural.number(soFar.size()) + " of handle(…).")
+        Violation found = broken(id, headline, arrival + " That is call " + Plural.number(soFar.size()) + " of handle(…).")
                 .becauseOfCall(last.call(), arrival);
         if (first != last) found = found.becauseOfCall(first.call(), "This is the first copy of " + name + ".");
         if (source != first && !last.isRight()) found = found.becauseOfCall(source.call(), "This is a different request.");

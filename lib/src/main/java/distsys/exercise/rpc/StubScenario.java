@@ -102,11 +102,12 @@ record StubScenario(boolean forgets, List<List<Integer>> schedules, List<Fault> 
             remarks.add((isNew ? "A new request." : isLate ? "A late copy: its client already has the response." : "A retry.")
                     + (request.heard() == 0 ? "" : " It acknowledges the responses up to " + request.heard() + "."));
             if (calls != due) {
-                mistake = broken(calls > due ? "A request is carried out twice." : "A new request is not carried out.",
+                mistake = broken("not-carried-out-once",
+                        calls > due ? "A request is carried out twice." : "A new request is not carried out.",
                         situation + (number == RETURNS_NULL ? " Its work returns null." : ""))
                         .expected(Plural.of(due, "call") + " of work.get()", calls);
             } else if (!Objects.equals(expected, response)) {
-                mistake = broken("The response is wrong.", situation).expected(expected, response);
+                mistake = broken("response-wrong", "The response is wrong.", situation).expected(expected, response);
             } else if (forgets) {
                 checkMemory("A copy of " + name + " arrives with heard = " + request.heard() + ".");
             }
@@ -117,7 +118,7 @@ record StubScenario(boolean forgets, List<List<Integer>> schedules, List<Fault> 
             int needed = heard.entrySet().stream().mapToInt(e -> results.get(e.getKey()).tailMap(e.getValue(), false).size()).sum();
             int remembered = stub.remembered();
             if (remembered == needed) return;
-            mistake = broken(remembered > needed ? "Too much is remembered." : "remembered() is too small.", situation)
+            mistake = broken("wrong-memory", remembered > needed ? "Too much is remembered." : "remembered() is too small.", situation)
                     .expected(Plural.of(needed, "response") + " that the clients can ask for again", remembered);
         }
 

@@ -58,7 +58,8 @@ final class Drill {
         Map<String, Definition> known = known(run, 0);
         for (Definition next : right) {
             if (next.equals(known.get(next.table()))) continue;
-            throw broken("A definition does not have the next version.", "n0 learned of version " + (next.version() - 1) + " of "
+            throw broken("definition-not-next-version", "A definition does not have the next version.",
+                    "n0 learned of version " + (next.version() - 1) + " of "
                     + next.table() + (next.table().startsWith("t") ? " by gossip" : " by push-pull") + ". Then a client asked it for \""
                     + next.columns() + "\".").expected(words(next), words(known.get(next.table()))).in(run.trace());
         }
@@ -93,7 +94,8 @@ final class Drill {
             List<Definition> both = rivals.subList(i, i + 2);
             Definition one = first.get(both.getFirst().table()), other = second.get(both.getFirst().table());
             if (one == null || other == null || one.equals(other) && both.contains(one)) continue;
-            throw broken("Two servers disagree.", "n2 heard by gossip of " + words(both.getFirst()) + ", and then of "
+            throw broken("two-servers-disagree", "Two servers disagree.",
+                    "n2 heard by gossip of " + words(both.getFirst()) + ", and then of "
                     + words(both.getLast()) + ". n3 got the same two by push-pull, in the opposite order.")
                     .expected("the same one of the two on both servers", words(one) + " and " + words(other)).in(run.trace());
         }
@@ -110,7 +112,8 @@ final class Drill {
             var right = new Definition("orders", i == 0 ? "id" : "id, price", i + 1, NodeId.of(0));
             List<Definition> tables = looks.get(i).tables();
             if (tables.equals(List.of(right))) continue;
-            throw broken("A restarted server has not caught up.", "n0 defined orders, and restarted at 8 s. It was asked for its tables "
+            throw broken("restarted-server-not-caught-up", "A restarted server has not caught up.",
+                    "n0 defined orders, and restarted at 8 s. It was asked for its tables "
                     + (i == 0 ? "17 s later." : "17 s later, after a client had defined orders again."))
                     .expected(words(right), words(tables.isEmpty() ? null : tables.getFirst())).in(run.trace());
         }
@@ -130,7 +133,8 @@ final class Drill {
             var missing = new HashSet<>(all);
             if (reply.application() instanceof List<?> state) state.forEach(missing::remove);
             if (missing.isEmpty()) continue;
-            throw broken("Push-pull leaves out some tables.", "n0 got " + MANY + " tables by push-pull. A day later, its own state lacked "
+            throw broken("push-pull-leaves-out", "Push-pull leaves out some tables.",
+                    "n0 got " + MANY + " tables by push-pull. A day later, its own state lacked "
                     + missing.size() + " of them.").expected(MANY + " tables", MANY - missing.size()).upTo(run.trace(), answer.heard());
         }
     }
@@ -146,7 +150,8 @@ final class Drill {
         Interview run = run(trial, 2, again.plusSeconds(1), questions);
         for (Event sent : run.sent(again)) {
             if (!Defining.isNews(sent)) continue;
-            throw broken("Old news is still passed on.", "Both servers had known " + all.size() + " definitions of version 1000 for 20 s "
+            throw broken("old-news-still-passed", "Old news is still passed on.",
+                    "Both servers had known " + all.size() + " definitions of version 1000 for 20 s "
                     + "when the same ones arrived again. At " + Times.text(sent.time()) + " " + sent.node() + " sends gossip about them.")
                     .in(run.trace(), sent);
         }

@@ -108,7 +108,8 @@ public final class SchemaExercise implements Exercise {
         List<NodeId> without = IntStream.range(0, run.size()).filter(i -> !made.equals(run.known(i, Defining.CHANGED)))
                 .mapToObj(run::server).toList();
         if (without.size() <= (run.size() > 3 ? 3 : 0)) return;
-        throw broken("A change does not spread.", "At " + Times.text(asked.time()) + " a client asked " + asked.node() + " to change a "
+        throw broken("change-not-spread", "A change does not spread.",
+                "At " + Times.text(asked.time()) + " a client asked " + asked.node() + " to change a "
                 + "table. At the end that server has " + words(made) + ", but gossip has not brought this to " + without + ".")
                 .in(run.trace(), asked);
     }
@@ -140,14 +141,16 @@ public final class SchemaExercise implements Exercise {
                 Definition known = run.known(i, Defining.TWICE);
                 if (known == null || "new".equals(known.columns())) continue;
                 String twice = asked.node() + " was asked for \"old\" and then, at " + Times.text(asked.time()) + ", for \"new\". ";
-                throw broken("An earlier definition stays.", twice + "At the end " + run.server(i) + " has " + words(known) + ".")
+                throw broken("earlier-definition-stays", "An earlier definition stays.",
+                        twice + "At the end " + run.server(i) + " has " + words(known) + ".")
                         .expected("new", known.columns()).in(run.trace(), asked);
             }
             changed(run, true);
             Event again = run.asked(Defining.REPEATED);
             Definition repeated = run.known(again.node().index(), Defining.REPEATED);
             if (repeated == null || repeated.version() == 2) return;
-            throw broken("A definition does not have the next version.", again.node() + " was asked twice for the same columns. At the "
+            throw broken("definition-not-next-version", "A definition does not have the next version.",
+                    again.node() + " was asked twice for the same columns. At the "
                     + "end it has " + words(repeated) + ".").expected("version 2", "version " + repeated.version()).in(run.trace(), again);
         });
     }
@@ -170,7 +173,8 @@ public final class SchemaExercise implements Exercise {
             if (!(answer.said() instanceof Known(var tables))) continue;
             for (Definition known : tables) {
                 if (!"old".equals(known.columns())) continue;
-                throw broken("Old news has replaced a newer definition.", "n0 heard of version 1000 of " + known.table()
+                throw broken("old-news-replaced-newer-definition", "Old news has replaced a newer definition.",
+                        "n0 heard of version 1000 of " + known.table()
                         + ". Then version 999 arrived " + ways.get(Integer.parseInt(known.table().substring(1))) + ".")
                         .expected("version 1000", "version " + known.version()).upTo(run.trace(), answer.heard());
             }
@@ -243,7 +247,8 @@ public final class SchemaExercise implements Exercise {
                 if (run.isGossip()) trial.acted();
                 Event chatter = run.chatter();
                 if (chatter == null) continue;
-                throw broken("Old news is still passed on.", "At " + Times.text(chatter.time()) + " " + chatter.node()
+                throw broken("old-news-still-passed", "Old news is still passed on.",
+                        "At " + Times.text(chatter.time()) + " " + chatter.node()
                         + " sends gossip about a table, although the last table was changed " + Times.text(run.since(chatter))
                         + " ago.").in(run.trace(), chatter);
             }
@@ -256,7 +261,8 @@ public final class SchemaExercise implements Exercise {
             List<NodeId> without = IntStream.range(0, run.size()).filter(i -> run.known(i, table) == null).mapToObj(run::server).toList();
             if (without.size() <= allowed) continue;
             Event asked = run.asked(table);
-            throw broken("A table is not known everywhere.", asked.node() + " was asked for the table \"" + table + "\" at "
+            throw broken("table-not-known-everywhere", "A table is not known everywhere.",
+                    asked.node() + " was asked for the table \"" + table + "\" at "
                     + Times.text(asked.time()) + ". At the end it is unknown to " + without + ", " + though + ".").in(run.trace(), asked);
         }
     }
@@ -265,7 +271,7 @@ public final class SchemaExercise implements Exercise {
         for (int i = 1; i < run.size(); i++) {
             Definition one = run.known(0, table), other = run.known(i, table);
             if (one == null || other == null || one.equals(other)) continue;
-            throw broken("Two servers disagree.", "At the end " + run.server(0) + " has " + words(one) + ", and "
+            throw broken("two-servers-disagree", "Two servers disagree.", "At the end " + run.server(0) + " has " + words(one) + ", and "
                     + run.server(i) + " has " + words(other) + ".").expected("the same everywhere", "two definitions")
                     .in(run.trace(), run.asked(table));
         }
@@ -282,7 +288,8 @@ public final class SchemaExercise implements Exercise {
             if (known == null || known.equals(right)) continue;
             boolean isOld = !right.columns().equals(known.columns());
             if (!isOld && !exactly) continue;
-            throw broken(isOld ? "An earlier definition stays." : "Its version or its server is wrong.", asked.node() + " knew "
+            throw broken("wrong-definition",
+                    isOld ? "An earlier definition stays." : "Its version or its server is wrong.", asked.node() + " knew "
                     + words(old) + ", the only definition so far. At " + Times.text(asked.time()) + " a client asked it for \""
                     + Defining.SECOND + "\". At the end " + run.server(i) + " has " + words(known) + ".")
                     .expected(words(right), words(known)).in(run.trace(), asked);

@@ -49,7 +49,8 @@ final class SchemaStages {
             allHave(run, second, "n1 was asked to define the table, and later n0 was asked to change it.");
             Event chatter = Find.first(run.sent(Duration.ofSeconds(10)), Defining::isNews);
             if (chatter != null) {
-                throw DelegateStory.chatter(broken("Old news is still passed on.", "The table last changed at 3 s. Seven seconds later, "
+                throw DelegateStory.chatter(broken("old-news-still-passed", "Old news is still passed on.",
+                        "The table last changed at 3 s. Seven seconds later, "
                         + chatter.node() + " still spreads a definition."), run.trace(), chatter, Defining::isNews);
             }
             var late = new Question(Duration.ofMillis(5_990), 0, new Definition(TABLE, "id", 1, NodeId.of(0)));
@@ -73,7 +74,8 @@ final class SchemaStages {
                 Interview run = run(trial, NO_PUSH_PULL, 4_000, define(100, 0, "id, price"), define(100, 1, columns));
                 Answer one = reports(run).getFirst(), other = reports(run).getLast();
                 if (Objects.equals(table(one), table(other))) continue;
-                throw explained(run, other, broken("Two servers disagree.", "Both defined the table at the same moment. At the end "
+                throw explained(run, other, broken("two-servers-disagree", "Two servers disagree.",
+                        "Both defined the table at the same moment. At the end "
                         + one.from() + " has " + words(table(one)) + ", and " + other.from() + " has " + words(table(other)) + "."));
             }
             show(trial, define(100, 0, "id, price"), define(100, 1, "id, date"));
@@ -128,7 +130,8 @@ final class SchemaStages {
         for (int server = 0; server < 2; server++) questions.add(new Question(end, server, new Look()));
         var run = new Interview(trial, 2, trial.settings().withLatency(Distribution.constant(Duration.ofMillis(10)))
                 .withFaults(faults).withUntil(end.plusMillis(50)), questions);
-        if (run.isEndless()) throw broken("The servers never stop sending.", "This is how the run begins.").beginning(run.trace(), 60);
+        if (run.isEndless()) throw broken("servers-never-stop-sending", "The servers never stop sending.",
+                "This is how the run begins.").beginning(run.trace(), 60);
         return run;
     }
 
@@ -144,7 +147,8 @@ final class SchemaStages {
     private static void allHave(Interview run, Definition right, String story) {
         for (Answer report : reports(run)) {
             if (right.equals(table(report))) continue;
-            throw explained(run, report, broken("A server does not have the right definition.", story + " At the end " + report.from()
+            throw explained(run, report, broken("server-not-right-definition", "A server does not have the right definition.",
+                    story + " At the end " + report.from()
                     + " has " + words(table(report)) + ".").expected(words(right), words(table(report))));
         }
     }

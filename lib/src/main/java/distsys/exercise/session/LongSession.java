@@ -68,7 +68,7 @@ final class LongSession {
         for (int i = 0; i < reads.size(); i++) {
             Read read = reads.get(i);
             if (read.need() == null || read.need().since() == null) {
-                throw broken("No need.", story(i, read) + " Your session returned " + read.need() + ".");
+                throw broken("no-need", "No need.", story(i, read) + " Your session returned " + read.need() + ".");
             }
             if (read.isTooMuch()) throw wrong("much", i, read, read.most());
         }
@@ -97,7 +97,8 @@ final class LongSession {
     }
 
     private static Violation wrong(String amount, int index, Read read, Need right) {
-        return broken("It asks for too " + amount + " with " + read.guarantee() + ".", story(index, read) + " Your session asked for "
+        return broken("wrong-demand",
+                "It asks for too " + amount + " with " + read.guarantee() + ".", story(index, read) + " Your session asked for "
                 + text(read.need()) + ".").expected(text(right), text(read.need()));
     }
 

@@ -124,7 +124,8 @@ public final class SessionExercise implements Exercise {
                 trial.saw(guarantee.name());
                 int needed = least.apply(run, read);
                 if (read.version() >= needed) continue;
-                throw broken("A response knew too little.", "At " + Times.text(read.asked()) + " the client read with " + guarantee
+                throw broken("response-knew-too-little", "A response knew too little.",
+                        "At " + Times.text(read.asked()) + " the client read with " + guarantee
                         + ". Your session asked for " + words(read.need()) + ", and the response knew "
                         + (read.version() == 0 ? "no run" : "run " + read.version()) + ". " + why.apply(read) + " run " + needed + ".")
                         .expected("run " + needed + " or later", read.version() == 0 ? "no run" : "run " + read.version())
@@ -138,7 +139,8 @@ public final class SessionExercise implements Exercise {
     private static void enough(Reads run, Read read) {
         if (!read.isTooLittle()) return;
         Need need = read.need(), least = read.least();
-        throw broken("It asks for too little with " + read.guarantee() + ".", "At " + Times.text(read.asked()) + " the client read with "
+        throw broken("asks-too-little",
+                "It asks for too little with " + read.guarantee() + ".", "At " + Times.text(read.asked()) + " the client read with "
                 + read.guarantee() + ". Your session asked for " + words(need) + ", but a server that knows only that may miss a write: "
                 + "it must know " + words(least) + ".").expected(words(least), words(need))
                 .upTo(run.trace, run.trace.lastBy(read.answered().toNanos()));
@@ -161,15 +163,15 @@ public final class SessionExercise implements Exercise {
             for (Read read : run.all) {
                 Event asked = run.trace.lastBy(read.asked().toNanos());
                 if (read.need() == null) {
-                    throw broken("No need.", "Your session returned null for " + read.guarantee()
+                    throw broken("no-need", "No need.", "Your session returned null for " + read.guarantee()
                             + ". Need.NOTHING says that any server will do.").upTo(run.trace, asked);
                 }
                 if (read.need().since() == null) {
-                    throw broken("No time.", "For " + read.guarantee() + " your session returned a Need whose since is null. "
+                    throw broken("no-time", "No time.", "For " + read.guarantee() + " your session returned a Need whose since is null. "
                             + "A since of ms(0) makes no demand about time.").upTo(run.trace, asked);
                 }
                 if (!read.isTooMuch()) continue;
-                throw broken("It asks for too much with " + read.guarantee() + ".", "At " + Times.text(read.asked())
+                throw broken("asks-too-much", "It asks for too much with " + read.guarantee() + ".", "At " + Times.text(read.asked())
                         + " the client read with " + read.guarantee()
                         + (read.guarantee() == Guarantee.BOUNDED_STALENESS ? ", which allowed an age of " + Times.text(read.oldest()) : "")
                         + ". Your session asked for " + words(read.need()) + ". " + read.past())

@@ -56,7 +56,8 @@ final class ShortSession {
         String story = "The client " + (steps.isEmpty() ? "had done nothing yet" : String.join(", then ", steps))
                 + ". At " + Times.exact(NOW.toNanos()) + " it asked for " + request + ".";
         if (need == null || need.since() == null) {
-            throw broken("The Need or its time is null.", story + " Use Need.NOTHING for no requirement, and ms(0) for no time.");
+            throw broken("need-or-time-null", "The Need or its time is null.",
+                    story + " Use Need.NOTHING for no requirement, and ms(0) for no time.");
         }
         var read = new Read(guarantee, NOW, NOW, oldest, need, wrote, seen, 0);
         boolean wrong = read.isTooLittle() || read.isTooMuch();
@@ -65,7 +66,7 @@ final class ShortSession {
         picture = picture.row("asks for " + request, cells);
         trial.illustrate(() -> picture);
         if (!wrong) return this;
-        throw broken("It asks for too " + (read.isTooLittle() ? "little" : "much") + " with " + guarantee + ".", story)
+        throw broken("wrong-demand", "It asks for too " + (read.isTooLittle() ? "little" : "much") + " with " + guarantee + ".", story)
                 .expected(text(read.least()), text(need));
     }
 

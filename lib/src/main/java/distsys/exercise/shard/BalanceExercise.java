@@ -57,7 +57,8 @@ public final class BalanceExercise implements Exercise {
         ask(trials, (question, answer) -> {
             for (int group : answer) {
                 if (question.groups().isEmpty() ? group != 0 : !question.groups().contains(group)) {
-                    throw wrong("A shard has a group that does not exist.", question, question.groups().isEmpty() ? "0 for every shard"
+                    throw wrong("shard-group-not-exist", "A shard has a group that does not exist.",
+                            question, question.groups().isEmpty() ? "0 for every shard"
                             : "only groups that exist", answer);
                 }
             }
@@ -82,7 +83,7 @@ public final class BalanceExercise implements Exercise {
         ask(trials, (question, answer) -> {
             var counts = question.counts(answer);
             if (counts.isEmpty() || Collections.max(counts.values()) - Collections.min(counts.values()) <= 1) return;
-            throw wrong("The groups are not balanced.", question, "numbers that differ by at most 1",
+            throw wrong("groups-not-balanced", "The groups are not balanced.", question, "numbers that differ by at most 1",
                     brief(answer) + ", so by group " + counts);
         });
     }
@@ -105,7 +106,8 @@ public final class BalanceExercise implements Exercise {
             for (int shard = 0; shard < answer.size(); shard++) if (!answer.get(shard).equals(question.owner().get(shard))) moved++;
             int least = question.least();
             if (moved <= least) return;
-            throw wrong("Too many shards move.", question, Plural.of(least, "shard") + " to move", moved + ": " + brief(answer));
+            throw wrong("too-many-shards-move", "Too many shards move.",
+                    question, Plural.of(least, "shard") + " to move", moved + ": " + brief(answer));
         });
     }
 
@@ -131,12 +133,14 @@ public final class BalanceExercise implements Exercise {
             List<Integer> one = answer(first, question), other = answer(second, question.reversed());
             if (question.groups().size() > 1) trial.saw("another order");
             if (one.equals(other)) continue;
-            throw wrong("A second object, given the groups in reverse order, has a different result.", question, one, other);
+            throw wrong("second-object-given-groups", "A second object, given the groups in reverse order, has a different result.",
+                    question, one, other);
         }
         // A new object, too: the controller's servers may have been started at different times.
         Question last = questions.getLast();
         List<Integer> one = answer(first, last), other = answer(trial.make(), last);
-        if (!one.equals(other)) throw wrong("A new object gives a different result.", last, one, other);
+        if (!one.equals(other)) throw wrong("new-object-gives-different-result", "A new object gives a different result.",
+                last, one, other);
     }
 
     private static void ask(Trials<Balance> trials, BiConsumer<Question, List<Integer>> judge) {
@@ -146,10 +150,10 @@ public final class BalanceExercise implements Exercise {
                 ask(trial, questions, judge);
             } catch (Violation wrong) {
                 if (!needsLargeNumbers(trial, questions, judge)) throw wrong;
-                throw broken(LARGE, wrong.getMessage() + BOXES).expected(wrong.expected(), wrong.got());
+                throw broken("goes-wrong-only-if", LARGE, wrong.getMessage() + BOXES).expected(wrong.expected(), wrong.got());
             } catch (LearnersFault fault) {
                 if (fault.reason() != LearnersFault.Reason.THROWN || !needsLargeNumbers(trial, questions, judge)) throw fault;
-                throw broken(LARGE, fault.getMessage() + BOXES);
+                throw broken("goes-wrong-only-if", LARGE, fault.getMessage() + BOXES);
             }
         });
     }
@@ -179,13 +183,14 @@ public final class BalanceExercise implements Exercise {
     private static List<Integer> answer(Balance balance, Question question) {
         List<Integer> answer = balance.assign(question.owner(), question.groups());
         if (answer == null || answer.size() != question.owner().size() || answer.stream().anyMatch(group -> group == null)) {
-            throw wrong("The result is not an assignment.", question, "a list of " + question.owner().size() + " groups", answer);
+            throw wrong("result-not-assignment", "The result is not an assignment.",
+                    question, "a list of " + question.owner().size() + " groups", answer);
         }
         return List.copyOf(answer);
     }
 
-    private static Violation wrong(String headline, Question question, Object expected, Object got) {
-        return broken(headline, "Until now, the groups of the shards were " + brief(question.owner()) + ". From now on there "
+    private static Violation wrong(String id, String headline, Question question, Object expected, Object got) {
+        return broken(id, headline, "Until now, the groups of the shards were " + brief(question.owner()) + ". From now on there "
                 + (question.groups().isEmpty() ? "is no group" : "are the groups " + brief(question.groups())) + ".")
                 .expected(brief(expected), brief(got));
     }

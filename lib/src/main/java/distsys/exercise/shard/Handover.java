@@ -71,6 +71,7 @@ final class Handover {
                 .append(Canon.text(step.what()));
         Answer answer = group.request(step.client(), step.number(), step.what());
         if (!isAwaited || step.answer().equals(answer)) return;
-        throw broken("The last request gets the wrong answer.", told.toString()).expected(Canon.text(step.answer()), Canon.text(answer));
+        throw broken("last-request-gets-wrong-answer", "The last request gets the wrong answer.",
+                told.toString()).expected(Canon.text(step.answer()), Canon.text(answer));
     }
 }

@@ -207,13 +207,14 @@ final class Journey {
     }
 
     private Violation wrong(int group, Request request) {
-        return broken("A request gets the wrong answer.", told + "\nIn configuration " + config + ", group " + group + " gets "
+        return broken("request-gets-wrong-answer", "A request gets the wrong answer.",
+                told + "\nIn configuration " + config + ", group " + group + " gets "
                 + request.client() + "'s request " + request.number() + ": " + Canon.text(request.what()));
     }
 
     private Violation stuck(String symptom) {
         isStuck = true;
-        return broken("A shard never arrives.",
+        return broken("shard-never-arrives", "A shard never arrives.",
                 told + "\nConfiguration " + config + " gives the shard to group " + owner + ". Whatever parcels() returned "
                 + "was passed on " + ROUNDS + " times, but " + symptom + ".");
     }

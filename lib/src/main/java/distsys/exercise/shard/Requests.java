@@ -57,7 +57,8 @@ final class Requests {
             shards.configure(new Config(1, Config.NONE.owner()));
             told.append("In configuration 1, no shard has a group. ");
             if (!shards.isSettled()) {
-                throw broken("A group is not ready for the next configuration.", told + "So nothing has to move.")
+                throw broken("group-not-ready-next-configuration", "A group is not ready for the next configuration.",
+                        told + "So nothing has to move.")
                         .expected("isSettled() to return true", false);
             }
         }
@@ -92,7 +93,7 @@ final class Requests {
             tell(request, time == 0 ? "" : " again");
             Answer answer = shards.request(request.client(), request.number(), request.what());
             if (Objects.equals(answer, expected)) continue;
-            throw broken("The last request gets the wrong answer.", told.toString())
+            throw broken("last-request-gets-wrong-answer", "The last request gets the wrong answer.", told.toString())
                     .expected(here ? Canon.text(expected) : "null: the shard is not here", Canon.text(answer));
         }
         if (here) done.add(request);

@@ -67,7 +67,8 @@ public final class ShardsExercise implements Exercise {
             if (run.buyers().stream().anyMatch(buyer -> buyer.answered() > 0)) trial.acted();
             Served late = run.tooLate();
             if (late == null) return;
-            throw broken("Two groups served shard " + late.shard() + ".", "Group " + late.group() + " answered at " + Times.text(late.at())
+            throw broken("shard-served-twice",
+                    "Two groups served shard " + late.shard() + ".", "Group " + late.group() + " answered at " + Times.text(late.at())
                     + ", in configuration " + late.config()
                     + ". Another group had already answered for this shard, in the same configuration or a later one.")
                     .upTo(run.trace(), run.trace().lastBy(late.at().toNanos()));
@@ -94,12 +95,12 @@ public final class ShardsExercise implements Exercise {
         trials.ifNever("did your groups answer while shards moved").andOnce(trial -> raise(Journey.of(trial).wrong())).each(trial -> {
             var run = Moves.of(trial);
             if (run.moved()) trial.saw("shards that move");
-            if (run.changed() != null) throw broken("A parcel has changed.", run.changed()).in(run.trace());
+            if (run.changed() != null) throw broken("parcel-changed", "A parcel has changed.", run.changed()).in(run.trace());
             for (Buyer buyer : run.buyers()) {
                 if (buyer.read() == null) continue;                         // another property says so
                 trial.acted();
                 if (buyer.read().equals(buyer.expected())) continue;
-                throw broken("A client's key is wrong.", run.name(buyer)
+                throw broken("client-key-wrong", "A client's key is wrong.", run.name(buyer)
                         + " appended 1, 2, 3, … to a key that no other client uses, one after another. Then it read the key.")
                         .expected(buyer.expected(), buyer.read()).in(run.trace());
             }
@@ -128,7 +129,8 @@ public final class ShardsExercise implements Exercise {
             var run = Moves.of(trial);
             for (Buyer buyer : run.buyers()) {
                 if (buyer.read() != null) continue;
-                throw broken("A client waits forever.", "The last configuration is from " + Times.text(run.lastChange())
+                throw broken("client-waits-forever", "A client waits forever.",
+                        "The last configuration is from " + Times.text(run.lastChange())
                         + ". When the run ended, at " + Times.text(run.trace().end()) + ", " + run.name(buyer) + " had "
                         + Plural.of(buyer.answered(), "answer")
                         + ", and was waiting for the next one.").in(run.trace());

@@ -51,10 +51,11 @@ final class Watched implements Shards {
 
     @Override public List<Parcel> parcels() {
         List<Parcel> all = shards.parcels();
-        if (all == null) throw broken("There is no list of parcels.", "parcels() returned null, not an empty list.");
+        if (all == null) throw broken("no-list-parcels", "There is no list of parcels.", "parcels() returned null, not an empty list.");
         for (Parcel parcel : all) {
             if (parcel == null || !groups.contains(parcel.to()) || !groups.contains(parcel.from())) {
-                throw broken("A parcel has a wrong address.", "parcels() returned " + (parcel == null ? "null in its list"
+                throw broken("parcel-wrong-address", "A parcel has a wrong address.",
+                        "parcels() returned " + (parcel == null ? "null in its list"
                         : "one from group "
                         + parcel.from() + " to group " + parcel.to()) + ". The groups are " + groups + ".");
             }

@@ -59,7 +59,7 @@ public final class SnapshotExercise implements Exercise {
             if (picture.balances() < all) trial.saw("money in flight");
             if (picture.asked() > 1) trial.saw("several requests for a snapshot");
             if (total == all) return;
-            throw broken(total < all ? "Money is missing in the snapshot." : "There is too much money in the snapshot.",
+            throw broken("wrong-total", total < all ? "Money is missing in the snapshot." : "There is too much money in the snapshot.",
                     "The bank has " + picture.nodes().size() + " branches with 100 crowns each. They recorded " + picture.balances()
                     + " crowns of their own, and " + (total - picture.balances()) + " in flight.")
                     .expected(all + " crowns", total + " crowns").in(picture.trace());
@@ -99,11 +99,13 @@ public final class SnapshotExercise implements Exercise {
     private static void channel(Picture picture, NodeId sender, NodeId receiver) {
         List<Integer> truth = picture.truth(sender, receiver), kept = picture.underWay(sender, receiver);
         if (truth == null) {
-            throw broken("The snapshot contains an effect without its cause.", "When " + receiver + " recorded its crowns, money from "
+            throw broken("snapshot-contains-effect-without-cause", "The snapshot contains an effect without its cause.",
+                    "When " + receiver + " recorded its crowns, money from "
                     + sender + " was among them that " + sender + " had not yet sent when it recorded its own.").in(picture.trace());
         }
         if (sum(truth) == sum(kept)) return;                // one call for all of them will do
-        throw broken("A channel is wrong.", "When " + sender + " and " + receiver + " had recorded their crowns, " + told(truth)
+        throw broken("channel-wrong", "A channel is wrong.",
+                "When " + sender + " and " + receiver + " had recorded their crowns, " + told(truth)
                 + " in flight from " + sender + " to " + receiver + ". The snapshot says that " + told(kept) + ".")
                 .expected(truth, kept).in(picture.trace());
     }
@@ -140,12 +142,14 @@ public final class SnapshotExercise implements Exercise {
         for (NodeId branch : picture.nodes()) {
             int times = picture.finished(branch);
             if (times != 1) {
-                throw broken(times == 0 ? "A branch never finishes." : "A branch finishes more than once.", "At the end of the run, "
+                throw broken("not-finished-once",
+                        times == 0 ? "A branch never finishes." : "A branch finishes more than once.", "At the end of the run, "
                         + branch + (times == 0 ? " has not called finish()." : " has called finish() " + times + " times."))
                         .expected("once", times == 0 ? "never" : times + " times").in(picture.trace());
             }
             if (picture.missing(branch).isEmpty()) continue;
-            throw broken("A branch finishes too early.", "When " + branch + " called finish(), no marker had arrived from "
+            throw broken("branch-finishes-too-early", "A branch finishes too early.",
+                    "When " + branch + " called finish(), no marker had arrived from "
                     + picture.missing(branch).getFirst() + ": more money could still have been in flight.").in(picture.trace());
         }
     }
@@ -170,7 +174,8 @@ public final class SnapshotExercise implements Exercise {
     private static void fewMarkers(Picture picture) {
         int n = picture.nodes().size(), sent = picture.markers();
         if (sent <= n * (n - 1)) return;
-        throw broken("There are too many markers.", "Between " + n + " branches there are " + n * (n - 1) + " channels, one each way.")
+        throw broken("too-many-markers", "There are too many markers.",
+                "Between " + n + " branches there are " + n * (n - 1) + " channels, one each way.")
                 .expected(n * (n - 1) + " markers", sent).in(picture.trace());
     }
 }

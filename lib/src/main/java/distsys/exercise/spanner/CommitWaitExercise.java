@@ -115,7 +115,7 @@ public final class CommitWaitExercise implements Exercise {
         for (Sale sale : market.sales.values()) {
             if (sale.groups.size() > 1) trial.saw("a transaction over two groups");
             if (sale.answered != null) continue;
-            Violation wrong = broken("A client waits forever.",
+            Violation wrong = broken("client-waits-forever", "A client waits forever.",
                     sale.asked.from() + " asked " + sale.asked.to() + " to commit " + sale.name
                     + " at " + at(sale.asked) + ", and heard nothing." + market.earlierRule(1, "Every transaction gets a reply"))
                     .expected("a reply", "none")
@@ -123,7 +123,7 @@ public final class CommitWaitExercise implements Exercise {
             throw new MarketStory(market, wrong).stamp(sale).unanswered(sale.asked, sale.name + " still got no reply").told();
         }
         for (Event asked : market.unanswered) {
-            Violation wrong = broken("A reader waits forever.",
+            Violation wrong = broken("reader-waits-forever", "A reader waits forever.",
                     asked.from() + " sent " + asked.payload() + " to " + asked.to() + " at "
                     + at(asked) + ", and heard nothing.")
                     .expected("an answer", "none")
@@ -153,7 +153,7 @@ public final class CommitWaitExercise implements Exercise {
                 if (first.answered == null || second.answered == null || second.asked.seq() < first.answered.seq()) continue;
                 trial.acted();
                 if (second.stamp > first.stamp) continue;
-                Violation wrong = broken("Time runs backwards.",
+                Violation wrong = broken("time-runs-backwards", "Time runs backwards.",
                         first.name + " had ended when " + second.name + " began at " + at(second.asked)
                         + ". But the timestamp of " + first.name + " is " + time(first.stamp) + ", that of " + second.name + " "
                         + time(second.stamp) + ".")
@@ -194,7 +194,7 @@ public final class CommitWaitExercise implements Exercise {
         if (seen.answered == null || next.answered == null) return;
         trial.acted();
         if (next.stamp > seen.stamp) return;
-        Violation wrong = broken("A client saw the future.",
+        Violation wrong = broken("client-saw-future", "A client saw the future.",
                 report.answered().to() + " saw " + seen.name + " at " + at(report.answered()) + ", and "
                 + next.name + " began after that. But the timestamp of " + seen.name + " is " + time(seen.stamp) + ", that of " + next.name
                 + " " + time(next.stamp) + ".")
@@ -238,7 +238,7 @@ public final class CommitWaitExercise implements Exercise {
     static void promised(Market market, Sale sale) {
         for (var promise : sale.least.entrySet()) {
             if (sale.stamp >= promise.getValue()) continue;
-            Violation wrong = broken("A promise was broken.",
+            Violation wrong = broken("promise-broken", "A promise was broken.",
                     market.trace.nodes().get(promise.getKey()) + " had promised that the timestamp of "
                     + sale.name + " would be at least " + time(promise.getValue()) + ", but " + sale.asked.to() + " chose "
                     + time(sale.stamp) + "." + market.earlierRule(2, "The timestamp respects every promise"))
@@ -252,7 +252,7 @@ public final class CommitWaitExercise implements Exercise {
         Event told = report.answered();
         if (sale.asked.seq() < told.seq() && told.seq() < sale.answered.seq()) trial.saw("a read while a transaction is open");
         if (report.found().contains(sale.name) == sale.stamp <= report.at()) return;
-        Violation wrong = broken("The past has changed.",
+        Violation wrong = broken("past-changed", "The past has changed.",
                 "At " + at(told) + " " + told.from() + " said what there was at " + time(report.at()) + ": "
                 + (report.found().isEmpty() ? "nothing" : String.join(", ", report.found())) + ". But " + sale.name + " has the timestamp "
                 + time(sale.stamp) + ".")
@@ -326,7 +326,7 @@ public final class CommitWaitExercise implements Exercise {
 
     private static void late(Market market, Event answer, long from, String what, String earlierRule, UnaryOperator<MarketStory> steps) {
         if (answer.time() <= from + SLACK.toNanos()) return;
-        Violation wrong = broken("A client waited for nothing.",
+        Violation wrong = broken("client-waited-nothing", "A client waited for nothing.",
                 what + " at " + at(answer) + ". That was possible from " + Times.text(from) + " on." + earlierRule)
                 .expected("by " + Times.text(from + SLACK.toNanos()), at(answer))
                 .upTo(market.trace, answer).overdue(from, answer.time(), "the wait was no longer necessary");

@@ -120,7 +120,7 @@ final class CommitWaitStages {
             String told = "The client was told that " + sale.name + " committed with timestamp " + sale.stamp + ", but "
                     + market.trace.nodes().get(group);
             if (release == null) {
-                Violation wrong = broken("A write stays invisible.",
+                Violation wrong = broken("write-stays-invisible", "A write stays invisible.",
                         told + " never releases it.")
                         .expected("a release in each of its groups", "none at " + market.trace.nodes().get(group))
                         .in(market.trace, sale.answered);
@@ -128,7 +128,7 @@ final class CommitWaitStages {
             }
             String line = LogLine.of(release).text();
             if (!line.endsWith(" " + sale.stamp)) {
-                Violation wrong = broken("One transaction has two timestamps.",
+                Violation wrong = broken("one-transaction-two-timestamps", "One transaction has two timestamps.",
                         told + " " + line + ".")
                         .expected(sale.stamp, line.substring(line.lastIndexOf(' ') + 1))
                         .in(market.trace, release).because(release, "It is released with a different timestamp here.");

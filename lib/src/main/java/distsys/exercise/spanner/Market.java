@@ -188,7 +188,7 @@ final class Market {
             String detail = String.format(Locale.ROOT, "After %,d events, at %s, the run was cut. Each lookAgain(…) leads to a look(), so "
                     + "look() should ask for the next one only while somebody waits. Here is how the run begins.", trace.total(),
                     Times.text(trace.end()));
-            throw broken("The leaders never rest.", detail).beginning(trace, BEGINNING);
+            throw broken("leaders-never-rest", "The leaders never rest.", detail).beginning(trace, BEGINNING);
         }
         read();
     }

@@ -26,7 +26,7 @@ final class Timing {
     private static void startRule(Market market, Sale sale) {
         long now = micros(sale.ready);
         if (sale.stamp >= now) return;
-        Violation wrong = broken("A timestamp breaks the start rule.",
+        Violation wrong = broken("timestamp-breaks-start-rule", "A timestamp breaks the start rule.",
                 "The timestamp of " + sale.name + " was already in the past when commit(…) was called."
                 + note(sale, "Choose a timestamp that cannot be in the past"))
                 .expected("at least " + now, sale.stamp).upTo(market.trace, sale.answered);
@@ -35,7 +35,7 @@ final class Timing {
 
     private static void commitWait(Market market, Sale sale, Event end, String done) {
         if (end == null || micros(end) >= sale.stamp) return;
-        Violation wrong = broken("The commit wait is too short.",
+        Violation wrong = broken("commit-wait-too-short", "The commit wait is too short.",
                 end.node() + " " + done + " " + sale.name + " while its timestamp was still in the future."
                 + note(sale, "Release and reply once the timestamp has certainly passed"))
                 .expected("a wait until " + sale.stamp + " µs", "one until " + micros(end) + " µs")
@@ -47,7 +47,7 @@ final class Timing {
     private static void noSecondWait(Market market, Sale sale, int group) {
         Event told = sale.told.get(group), release = sale.released.get(group);
         if (told == null || release.time() <= told.time() + CommitWaitExercise.SLACK.toNanos()) return;
-        Violation wrong = broken("A participant waited for nothing.",
+        Violation wrong = broken("participant-waited-nothing", "A participant waited for nothing.",
                 release.node() + " knew that " + sale.name + " had committed, but kept its locks.")
                 .expected("a release at " + Times.text(told.time()), "one at " + Times.text(release.time()))
                 .upTo(market.trace, release).overdue(told.time(), release.time(), release.node() + " did not release " + sale.name);

@@ -88,7 +88,7 @@ public final class ClassifierExercise implements Exercise {
     private static void firstHalf(Trial<Classifier> trial, Classifier sorter, Watched it) {
         String letters = letters(sorter, it), expected = it.isAvailable() ? "PA" : "PC";
         if (letters.startsWith(expected)) return;
-        throw broken("The first half, PA or PC, is wrong.", "The cable was cut from " + it.text(it.cut()) + " to "
+        throw broken("first-half-pa", "The first half, PA or PC, is wrong.", "The cable was cut from " + it.text(it.cut()) + " to "
                 + it.text(it.healed()) + ". Requests sent during the cut:" + it.lines(true))
                 .expected(expected, letters.substring(0, 2)).becauseOfCall(trial.lastCall(), it.availability());
     }
@@ -120,7 +120,8 @@ public final class ClassifierExercise implements Exercise {
     private static void secondHalf(Trial<Classifier> trial, Classifier sorter, Watched it) {
         String letters = letters(sorter, it), expected = it.isQuick() ? "EL" : "EC";
         if (letters.endsWith(expected)) return;
-        throw broken("The second half, EL or EC, is wrong.", "A round trip to another region takes at least " + it.text(it.far())
+        throw broken("second-half-el", "The second half, EL or EC, is wrong.",
+                "A round trip to another region takes at least " + it.text(it.far())
                 + ". The cable was cut from " + it.text(it.cut()) + " to " + it.text(it.healed())
                 + ". The responses to other requests took " + it.text(it.mean()) + " on average:" + it.lines(false))
                 .expected(expected, letters.substring(3)).becauseOfCall(trial.lastCall(), it.latency());
@@ -195,7 +196,8 @@ public final class ClassifierExercise implements Exercise {
         try {
             for (Watched it : Watched.edges().reversed()) half.check(trial, used, it);
         } catch (Violation wrong) {
-            throw broken("The result depends on an earlier call.", "Your classifier was right about this store when it was new, and "
+            throw broken("result-depends-earlier-call", "The result depends on an earlier call.",
+                    "Your classifier was right about this store when it was new, and "
                     + "wrong after it had been asked about others. " + wrong.detail()).expected(wrong.expected(), wrong.got())
                     .becauseOfCall(trial.lastCall(), "A new classifier gave the right result for these arguments.");
         }
@@ -204,7 +206,8 @@ public final class ClassifierExercise implements Exercise {
     private static String letters(Classifier sorter, Watched it) {
         String letters = sorter.letters(it.all(), it.cut(), it.healed(), it.far());
         if (letters != null && QUADRANTS.contains(letters)) return letters;
-        throw broken("That is no quadrant.", "letters(…) returned " + (letters == null ? "null" : "\"" + letters + "\"") + ".")
+        throw broken("no-quadrant", "That is no quadrant.",
+                "letters(…) returned " + (letters == null ? "null" : "\"" + letters + "\"") + ".")
                 .expected("PA/EL, PA/EC, PC/EL or PC/EC", letters);
     }
 }

@@ -35,10 +35,10 @@ final class Extremes {
             for (int count = 0; count < WRITES; count += 20) {
                 rounds.burst(0, 19).pause(PATIENCE).turn(size - 1, -count - 1, "After more than " + (count + 19) + " writes");
             }
-            rounds.judge(trial, headline);
+            rounds.judge(trial, "last-write-missing", headline);
         }
         new Rounds(3).turn(0, 1, "At the start").pause(Duration.ofMinutes(6)).turn(1, 2, "After six minutes without a write")
-                .judge(trial, headline);
+                .judge(trial, "last-write-missing", headline);
     }
 
     static void together(Trial<Node<?>> trial) {
@@ -47,7 +47,8 @@ final class Extremes {
             rounds.write(0, tie[0]).write(1, tie[1]).expect(PATIENCE, "After more than " + WRITES + " writes, n0 was sent "
                     + Written.text(tie[0]) + " and n1 " + Written.text(tie[1]) + " at the same moment. 15 s later", tie);
         }
-        rounds.turn(1, 3, "After two writes at the same moment").judge(trial, "Servers do not agree on one of the two writes.");
+        rounds.turn(1, 3, "After two writes at the same moment").judge(trial, "servers-not-agree-one",
+                "Servers do not agree on one of the two writes.");
     }
 
     /** Partitions one after another, with several servers on a side, removals, and writes on one side only. */
@@ -61,7 +62,7 @@ final class Extremes {
         rounds.turn(3, -7, "After a partition");
         rounds.cut(1, SHORT_CUT).write(0, -8).heal()
                 .expect(AFTER_CUT, "During a partition n0 was sent -8, and the other side nothing. A minute after it has healed", -8);
-        rounds.judge(trial, "Servers do not agree on the last value of one side.");
+        rounds.judge(trial, "servers-not-agree-last", "Servers do not agree on the last value of one side.");
     }
 
     private static void partition(Rounds rounds, int side, Integer left, Integer right) {
@@ -70,15 +71,16 @@ final class Extremes {
                         + ". A minute after it has healed", left, right);
     }
 
-    static void removed(Trial<Node<?>> trial, String headline) {
+    static void removed(Trial<Node<?>> trial, String id, String headline) {
         var rounds = new Rounds(2).turn(0, NONE, "Before any write").turn(1, 1, "After a removal").turn(0, NONE, "After a write")
                 .turn(1, NONE, "After a removal").turn(0, 1, "After two removals");
         rounds.write(0, NONE).write(1, NONE).expect(PATIENCE, "Both servers were sent a removal at the same moment. 15 s later", NONE)
-                .turn(1, 2, "After two removals at the same moment").judge(trial, "Servers are wrong about a removal.");
+                .turn(1, 2, "After two removals at the same moment").judge(trial, "servers-wrong-about-removal",
+                        "Servers are wrong about a removal.");
         new Rounds(2).turn(1, 5, "At the start").cut(1, LONG_CUT).write(0, NONE).heal()
                 .expect(AFTER_LONG_CUT, "The value was removed at n0 during a partition of " + LONG_CUT.toMinutes() + " minutes. "
                         + AFTER_LONG_CUT.toMinutes() + " minutes after it has healed", NONE)
-                .turn(1, 4, "Long after a removal").judge(trial, headline);
+                .turn(1, 4, "Long after a removal").judge(trial, id, headline);
     }
 
     /** The average over the servers, because among so many, one may have to answer more than its share by chance. */
@@ -96,7 +98,7 @@ final class Extremes {
         long until = from.plusSeconds(seconds).toNanos();
         long rate = run.sent(from).stream().filter(sent -> sent.time() < until).count() / ((long) rounds.size() * seconds);
         if (rate <= budget) return;
-        throw broken("Too much is sent.", story + " servers still sends " + rate + " messages a second on average.")
+        throw broken("too-much-sent", "Too much is sent.", story + " servers still sends " + rate + " messages a second on average.")
                 .expected("at most " + budget, rate).in(run.trace());
     }
 }

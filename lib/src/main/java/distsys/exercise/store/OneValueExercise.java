@@ -57,7 +57,7 @@ public final class OneValueExercise implements Exercise {
             run.mostShowLast();
             if (run.isClose()) Stragglers.areRare(trial);
             Extremes.turns(trial);
-        }).each(trial -> Written.of(trial, World.TURNS).showLast("The last write is not everywhere."));
+        }).each(trial -> Written.of(trial, World.TURNS).showLast("last-write-not-everywhere", "The last write is not everywhere."));
     }
 
     @Order(2)
@@ -115,12 +115,12 @@ public final class OneValueExercise implements Exercise {
     @DisplayName("A removed value stays removed, even if a server was cut off in the meantime")
     void removed(Trials<Node<?>> trials) {
         trials.andOnce(trial -> {
-            Written.of(trial, World.LONG_REMOVED).showLast(BACK);
-            Extremes.removed(trial, BACK);
+            Written.of(trial, World.LONG_REMOVED).showLast("removed-value-back", BACK);
+            Extremes.removed(trial, "removed-value-back", BACK);
         }).each(trial -> {
             var run = Written.of(trial, World.REMOVED);
             if (run.isHealed()) trial.saw("a removal that a server misses");
-            run.showLast(BACK);
+            run.showLast("removed-value-back", BACK);
         });
     }
 
@@ -159,7 +159,7 @@ public final class OneValueExercise implements Exercise {
             long rate = rates[server];
             sent.accept(rate);
             if (rate <= BUDGET) continue;
-            throw broken("Too much is sent.", "Nothing has been new for ten seconds, and n" + server + " of " + run.size()
+            throw broken("too-much-sent", "Too much is sent.", "Nothing has been new for ten seconds, and n" + server + " of " + run.size()
                     + " servers still sends " + rate + " messages a second.").expected("at most " + BUDGET, rate).in(run.trace());
         }
     }

@@ -115,7 +115,7 @@ final class Rounds {
     }
 
     /** Runs the script, and ends the trial with this headline if the servers show a wrong value. */
-    void judge(Trial<Node<?>> trial, String headline) {
+    void judge(Trial<Node<?>> trial, String id, String headline) {
         Interview run = run(trial);
         if (run.isEndless()) return;                                        // a right server may set timers as often as it likes
         Map<Integer, Answer> answers = new HashMap<>();
@@ -128,7 +128,8 @@ final class Rounds {
             Answer a = answers.get(i + 1);
             boolean fits = a != null && a.said() instanceof ReadOk == asked.said() instanceof Read;
             if (fits && a.heard().time() <= asked.at().plus(Written.AT_ONCE).toNanos()) continue;
-            throw broken("A client is not answered immediately.", "At " + Times.text(asked.at()) + " it sent " + asked.said() + " to n"
+            throw broken("client-not-answered-immediately", "A client is not answered immediately.",
+                    "At " + Times.text(asked.at()) + " it sent " + asked.said() + " to n"
                     + asked.node() + ", and heard no answer within " + Times.text(Written.AT_ONCE) + ".").in(run.trace());
         }
         for (Look look : looks) {
@@ -138,7 +139,7 @@ final class Rounds {
                 Integer value = ((ReadOk) a.said()).value();
                 if (look.right().contains(value) && Objects.equals(value, first)) continue;
                 String got = (node == 0 ? "" : "n0 shows " + Written.text(first) + " and ") + "n" + node + " shows " + Written.text(value);
-                throw broken(headline, look.story() + ", at " + Times.text(questions.get(look.first() - 1).at()) + ", " + got + ".")
+                throw broken(id, headline, look.story() + ", at " + Times.text(questions.get(look.first() - 1).at()) + ", " + got + ".")
                         .expected(look.right().stream().map(Written::text).collect(Collectors.joining(" or ")) + " everywhere", got)
                         .upTo(run.trace(), a.heard());
             }

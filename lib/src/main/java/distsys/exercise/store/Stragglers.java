@@ -44,7 +44,8 @@ final class Stragglers {
             if (!(a.said() instanceof ReadOk(int number, Integer value)) || Objects.equals(value, number / SIZE)) continue;
             late.add(number / SIZE);
             if (late.size() <= UNLUCKY) continue;
-            throw broken("The news travels too slowly.", "A client wrote 1, 2, 3, … at n0, one value every " + APART.toSeconds()
+            throw broken("news-travels-too-slowly", "The news travels too slowly.",
+                    "A client wrote 1, 2, 3, … at n0, one value every " + APART.toSeconds()
                     + " s. Each of the values " + late + " had not reached all " + SIZE + " servers after 15 s; the last of them was "
                     + "missing at " + a.from() + ".").expected(number / SIZE, value == null ? "no value" : value.toString())
                     .upTo(run.trace(), a.heard());

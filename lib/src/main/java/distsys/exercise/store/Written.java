@@ -184,7 +184,8 @@ final class Written {
     /** Ends the trial if the servers sent so much that the run was ended early. */
     void ends() {
         if (!interview.isEndless()) return;
-        throw broken("The servers never stop sending.", String.format(Locale.ROOT, "The run was ended after %,d events, at %s. "
+        throw broken("servers-never-stop-sending", "The servers never stop sending.",
+                String.format(Locale.ROOT, "The run was ended after %,d events, at %s. "
                 + "This is how it begins.", trace().total(), Times.text(trace().end()))).beginning(trace(), BEGINS);
     }
 
@@ -217,7 +218,8 @@ final class Written {
         for (int i = 0; i < size; i++) shown.add(shown(i, -i - 1));
         for (Answer a : interview.answers()) {
             if (!(a.said() instanceof ReadOk(int number, Integer value)) || number != BEGINNING || value == null) continue;
-            throw broken("There is a value before the first write.", "At 500 ms " + a.from() + " shows " + value + ".")
+            throw broken("value-before-first-write", "There is a value before the first write.",
+                    "At 500 ms " + a.from() + " shows " + value + ".")
                     .expected("no value", value).upTo(trace(), a.heard());
         }
         return shown;
@@ -230,27 +232,30 @@ final class Written {
             if (!a.said().equals(expected)) continue;
             Duration took = Duration.ofNanos(a.heard().time()).minus(asked.at());
             if (took.compareTo(AT_ONCE) <= 0) return;
-            throw broken("A client is not answered immediately.", what + expected + " " + Times.text(took.toNanos()) + " later.")
+            throw broken("client-not-answered-immediately", "A client is not answered immediately.",
+                    what + expected + " " + Times.text(took.toNanos()) + " later.")
                     .in(trace());
         }
-        throw broken("A client is not answered.", what + "no " + expected + ".").in(trace());
+        throw broken("client-not-answered", "A client is not answered.", what + "no " + expected + ".").in(trace());
     }
 
     private Shown shown(int node, int read) {
         for (Answer a : interview.answers()) {
             if (a.said() instanceof ReadOk(int number, Integer value) && number == read) return new Shown(node, value, a.heard());
         }
-        throw broken("A client is not answered.", "At " + Times.text(asked.toNanos()) + " it sent Read(" + read + ") to n" + node
+        throw broken("client-not-answered", "A client is not answered.",
+                "At " + Times.text(asked.toNanos()) + " it sent Read(" + read + ") to n" + node
                 + ", and heard no ReadOk with that number.").in(trace());
     }
 
     /** Every server shows what was written last. */
-    void showLast(String headline) {
+    void showLast(String id, String headline) {
         Integer expected = written.getLast();
         Question write = questions.getLast();
         for (Shown s : shown()) {
             if (Objects.equals(s.value(), expected)) continue;
-            throw broken(headline, "At " + Times.text(write.at().toNanos()) + " n" + write.node() + " was sent " + write.said() + ". At "
+            throw broken(id, headline,
+                    "At " + Times.text(write.at().toNanos()) + " n" + write.node() + " was sent " + write.said() + ". At "
                     + Times.text(asked.toNanos()) + " n" + s.node() + " shows " + text(s.value()) + ".")
                     .expected(text(expected), text(s.value())).upTo(trace(), s.heard());
         }
@@ -268,7 +273,8 @@ final class Written {
         long reached = shown().stream().filter(s -> Objects.equals(s.value(), written.getLast())).count();
         if (4 * reached >= 3L * size) return;
         Question write = questions.getLast();
-        throw broken("The news travels too slowly.", "At " + Times.text(write.at().toNanos()) + " n" + write.node() + " was sent "
+        throw broken("news-travels-too-slowly", "The news travels too slowly.",
+                "At " + Times.text(write.at().toNanos()) + " n" + write.node() + " was sent "
                 + write.said() + ". At " + Times.text(asked.toNanos()) + " the value has reached " + reached + " of " + size + " servers.")
                 .expected(size + " servers", reached).in(trace());
     }
@@ -279,7 +285,8 @@ final class Written {
         Shown one = all.getFirst();
         for (Shown s : all) {
             if (Objects.equals(s.value(), one.value())) continue;
-            throw broken("Servers keep different values.", "At " + Times.text(asked.toNanos()) + " n" + one.node() + " shows "
+            throw broken("servers-keep-different-values", "Servers keep different values.",
+                    "At " + Times.text(asked.toNanos()) + " n" + one.node() + " shows "
                     + text(one.value()) + " and n" + s.node() + " shows " + text(s.value()) + ", "
                     + asked.minus(last).toSeconds() + " s after " + (isHealed ? "the partition has healed." : "the last write."))
                     .expected("one value everywhere", all.stream().map(Shown::value).map(Written::text).distinct().toList())
@@ -287,7 +294,8 @@ final class Written {
         }
         Integer first = isHealed ? written.getFirst() : written.get(written.size() - 2), second = written.getLast();
         if (Objects.equals(one.value(), first) || Objects.equals(one.value(), second)) return;
-        throw broken("Both writes are lost.", "All servers show " + text(one.value()) + ". " + (isHealed ? "On one side of the partition "
+        throw broken("both-writes-lost", "Both writes are lost.",
+                "All servers show " + text(one.value()) + ". " + (isHealed ? "On one side of the partition "
                 + text(first) + " was written last, on the other " : "The last two writes were " + text(first) + " and ")
                 + text(second) + ".")
                 .expected(text(first) + " or " + text(second), text(one.value())).upTo(trace(), one.heard());

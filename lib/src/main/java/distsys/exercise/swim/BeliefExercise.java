@@ -104,14 +104,15 @@ public final class BeliefExercise implements Exercise {
                 var right = Rumours.RIGHT.accuse(known, me);
                 // A node that is already considered dead, or has left, may stay so: a suspicion would not replace that either.
                 boolean staysGone = known.status().compareTo(Status.SUSPECT) > 0 && words(said).equals(words(known));
-                return said.equals(right) || staysGone ? null : broken("A wrong accusation.", me + " believed about a node: "
+                return said.equals(right) || staysGone ? null : broken("wrong-accusation", "A wrong accusation.",
+                        me + " believed about a node: "
                         + words(known) + ". Then the node did not answer.")
                         .expected(words(right) + ", by " + me, words(said) + ", by " + said.by());
             }
 
             @Override public Violation ofAnswer(Belief heard, int mine, int next) {
                 return next == mine || next > mine && Rumours.isContradicted(heard, mine) ? null
-                        : broken("A new incarnation without a reason.", heardOfItself(heard, mine))
+                        : broken("new-incarnation-without-reason", "A new incarnation without a reason.", heardOfItself(heard, mine))
                                 .expected("incarnation " + mine, "incarnation " + next);
             }
         });
@@ -178,7 +179,7 @@ public final class BeliefExercise implements Exercise {
                 // Nodes that consider it alive in a later life need no refutation: there is time for one when they suspect it.
                 boolean isDoubted = heard.status() != Status.ALIVE && heard.incarnation() >= mine;
                 return next > heard.incarnation() || !isDoubted ? null
-                        : broken("A refutation that no node will believe.", heardOfItself(heard, mine))
+                        : broken("refutation-no-node-will-believe", "A refutation that no node will believe.", heardOfItself(heard, mine))
                                 .expected("an incarnation after " + heard.incarnation(), "incarnation " + next);
             }
         });
@@ -196,7 +197,7 @@ public final class BeliefExercise implements Exercise {
         return new Breach() {
             @Override public Violation ofChoice(Belief heard, Belief known, boolean overrides) {
                 if (overrides == right || !judged.is(heard, known)) return null;
-                Violation wrong = broken(headline, "A node believed about another one: " + words(known)
+                Violation wrong = broken("wrong-belief", headline, "A node believed about another one: " + words(known)
                         + ". Then it heard: " + words(heard) + ".");
                 return words(heard).equals(words(known)) ? wrong.expected("false from overrides(…), for that is no news", "true")
                         : wrong.expected(words(right ? heard : known), words(right ? known : heard));

@@ -73,7 +73,8 @@ final class BeliefStages {
             Belief said = Rumours.said(rule.accuse(known, me));
             boolean staysGone = known.status().isGone() && words(said).equals(words(known));
             if (said.equals(right) || staysGone) return right;
-            throw broken("accuse(…) returns the wrong belief.", me + " got no ack from a node that it considered " + words(known) + ".")
+            throw broken("accuse-returns-wrong-belief", "accuse(…) returns the wrong belief.",
+                    me + " got no ack from a node that it considered " + words(known) + ".")
                     .expected(words(right) + ", by " + me, words(said) + ", by " + said.by());
         }
 
@@ -82,7 +83,7 @@ final class BeliefStages {
             boolean covered = level == Level.REJOIN || heard.incarnation() == known.incarnation()
                     || level == Level.REFUTE && !heard.status().isGone() && !known.status().isGone();
             if (!covered || rule.overrides(heard, known) == right) return right;
-            throw broken(right ? "overrides(…) rejects news." : "overrides(…) accepts old news.",
+            throw broken("wrong-override", right ? "overrides(…) rejects news." : "overrides(…) accepts old news.",
                     "A node's list said " + words(known) + ", and it heard " + words(heard) + ".").expected(right, !right);
         }
 
@@ -91,11 +92,12 @@ final class BeliefStages {
             if (!covered) return RIGHT.answer(heard, mine);
             int next = rule.answer(heard, mine);
             if (heard.status() != Status.ALIVE && heard.incarnation() >= mine && next <= heard.incarnation()) {
-                throw broken("answer(…) does not refute the claim.", heardOfItself(heard, mine))
+                throw broken("answer-not-refute-claim", "answer(…) does not refute the claim.", heardOfItself(heard, mine))
                         .expected("an incarnation above " + heard.incarnation(), next);
             }
             if (next == mine || next > mine && Rumours.isContradicted(heard, mine)) return next;
-            throw broken("answer(…) changes the incarnation without a reason.", heardOfItself(heard, mine)).expected(mine, next);
+            throw broken("answer-changes-incarnation-without-reason", "answer(…) changes the incarnation without a reason.",
+                    heardOfItself(heard, mine)).expected(mine, next);
         }
     }
 }

@@ -84,7 +84,7 @@ final class Rumours {
 
     static Belief said(Belief said) {
         if (said != null && said.status() != null) return said;
-        throw broken("There is no accusation.", "accuse(…) returned " + said
+        throw broken("no-accusation", "There is no accusation.", "accuse(…) returned " + said
                 + ". It must return what you tell the others about the node that did not answer.");
     }
 

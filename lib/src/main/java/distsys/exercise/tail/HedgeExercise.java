@@ -75,7 +75,8 @@ public final class HedgeExercise implements Exercise {
         Event sent = c.to(c.first());
         if (sent != null && sent.time() == c.at()) return;
         String when = sent == null ? "never asked." : "asked at " + Times.text(sent.time()) + ".";
-        throw broken("A request was not sent immediately.", "The application made " + c.name() + " at " + Times.text(c.at())
+        throw broken("request-not-sent-immediately", "A request was not sent immediately.",
+                "The application made " + c.name() + " at " + Times.text(c.at())
                 + "; its first server, "
                 + c.first() + ", was " + when).upTo(rush.trace(), rush.trace().lastBy(c.at()));
     }
@@ -89,7 +90,8 @@ public final class HedgeExercise implements Exercise {
         String times = String.join(" and at ", finished.stream().map(Times::text).toList());
         String got = finished.isEmpty() ? "did not get it" : "got an answer at " + times;
         long last = Math.max(answer == null ? 0 : answer.time(), finished.isEmpty() ? 0 : finished.getLast().toNanos());
-        throw broken("The application did not get the first answer exactly once.", came + ", and the application " + got + ".")
+        throw broken("application-not-get-first", "The application did not get the first answer exactly once.",
+                came + ", and the application " + got + ".")
                 .upTo(rush.trace(), rush.trace().lastBy(last));
     }
 
@@ -115,7 +117,7 @@ public final class HedgeExercise implements Exercise {
             Event second = c.to(c.second());
             if (second != null && second.time() <= due) continue;
             boolean again = second == null && c.sent().size() > 1;
-            throw broken(again ? "A read went to the same server twice." : "A read waited for one server only.", c.first()
+            throw broken("not-hedged", again ? "A read went to the same server twice." : "A read waited for one server only.", c.first()
                     + " was asked for " + c.name() + " at " + Times.text(c.at()) + " and had not answered at " + Times.text(due)
                     + "; its second server, " + c.second() + ", was " + (second == null ? "never asked." : "asked at "
                     + Times.text(second.time()) + ".")).upTo(rush.trace(), rush.trace().lastBy(due));
@@ -145,7 +147,8 @@ public final class HedgeExercise implements Exercise {
                 if (!early && !late && !third) continue;
                 String why = third ? "the third time." : early ? "after only " + Times.text(again.time() - c.at()) + "."
                         : "although its answer had arrived at " + Times.text(c.answers().getFirst().time()) + ".";
-                throw broken("A request was sent once too often.", "At " + Times.text(again.time()) + " " + c.name() + " was sent to "
+                throw broken("request-sent-once-too-often", "A request was sent once too often.",
+                        "At " + Times.text(again.time()) + " " + c.name() + " was sent to "
                         + again.to()
                         + ", " + why).upTo(rush.trace(), again);
             }
@@ -172,7 +175,8 @@ public final class HedgeExercise implements Exercise {
             if (c.answeredBy(c.at() + Rush.PATIENCE) == null && c.at() + Rush.PATIENCE < rush.end()) trial.saw("a write that waits");
             for (Event e : c.sent()) {
                 if (e.to().equals(c.first()) && e == c.sent().getFirst()) continue;
-                throw broken("A write could be executed twice.", "At " + Times.text(e.time()) + " " + c.name() + " was sent to "
+                throw broken("write-could-executed-twice", "A write could be executed twice.",
+                        "At " + Times.text(e.time()) + " " + c.name() + " was sent to "
                         + e.to()
                         + "; " + c.first()
                         + " had been sent it at " + Times.text(c.sent().getFirst().time()) + ".").upTo(rush.trace(), e);
@@ -204,7 +208,8 @@ public final class HedgeExercise implements Exercise {
             // Once there is an answer, a needless Cancel does no harm, and the text does not forbid it.
             for (Event e : c.cancels()) {
                 if (answer != null && e.seq() > answer.seq()) continue;
-                throw broken("A Cancel was sent too early.", "At " + Times.text(e.time()) + " " + e.to() + " was sent a Cancel for "
+                throw broken("cancel-sent-too-early", "A Cancel was sent too early.",
+                        "At " + Times.text(e.time()) + " " + e.to() + " was sent a Cancel for "
                         + c.name() + ", which had no answer yet.").upTo(rush.trace(), e);
             }
             if (!two) continue;
@@ -212,11 +217,13 @@ public final class HedgeExercise implements Exercise {
             if (c.cancels().stream().anyMatch(e -> e.to().equals(loser) && e.time() == answer.time())) continue;
             if (!c.cancels().isEmpty()) {
                 Event e = c.cancels().getLast();
-                throw broken("A Cancel went to the wrong server, or at the wrong time.", "At " + Times.text(e.time()) + " " + e.to()
+                throw broken("cancel-went-wrong-server", "A Cancel went to the wrong server, or at the wrong time.",
+                        "At " + Times.text(e.time()) + " " + e.to()
                         + " was sent a Cancel for " + c.name() + "; the first answer came from " + answer.from() + " at "
                         + Times.text(answer.time()) + ".").upTo(rush.trace(), e);
             }
-            throw broken("A server works for nothing.", answer.from() + " answered " + c.name() + " at " + Times.text(answer.time())
+            throw broken("server-works-nothing", "A server works for nothing.",
+                    answer.from() + " answered " + c.name() + " at " + Times.text(answer.time())
                     + ", and " + loser + " was not sent a Cancel.").upTo(rush.trace(), rush.trace().lastBy(answer.time()));
         }
     }

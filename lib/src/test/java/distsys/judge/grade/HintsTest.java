@@ -7,6 +7,7 @@ import distsys.algo.gossip.Sync;
 import distsys.judge.grade.Mistakes.Mistake;
 import distsys.model.Node;
 import distsys.model.NodeId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -95,9 +96,11 @@ class HintsTest {
     @Test @DisplayName("nodes that reply forever get a verdict, and hints about that")
     void flood() {
         Exercise gossip = Exercises.named("30-anti-entropy");
-        Report report = Grader.grade(gossip, RepliesForever.class, gossip.visible().withRuns(2));
+        var judgements = new ArrayList<Judgement>();
+        Report report = Grader.judge(gossip, gossip.visible().withRuns(2), () -> LocalSubject.of(gossip, RepliesForever.class),
+                judgements::addAll);
         assertEquals(List.of(), report.findings().stream().filter(f -> f.verdict() == Verdict.FAULT).map(Finding::detail).toList());
-        assertTrue(report.findings().stream().flatMap(f -> Hints.of(gossip, report.findings(), f).stream())
+        assertTrue(Row.of(gossip, report.scope(), report.findings(), judgements).stream().flatMap(row -> row.hints().stream())
                 .anyMatch(hint -> hint.contains("answer each other forever")), report::text);
     }
 
