@@ -99,7 +99,7 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
 
     private void search() {
         if (searcher != null) return;
-        var started = new Searcher(cluster.ownSeed(), steps);
+        var started = new Searcher(cluster.ownSeed(), steps, steps / 5);
         try (var _ = Prints.leftOut("while faults were tried")) {
             for (FaultSource faults = started.next(); faults != null; faults = started.next()) {
                 String kind = kindOfFailure(faults);

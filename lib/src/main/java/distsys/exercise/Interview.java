@@ -10,7 +10,6 @@ import distsys.run.sim.Steering;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
-import distsys.trace.lazy.LazyList;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -110,7 +109,8 @@ public final class Interview {
 
     private final int size;
     private final Outcome<Node<?>> outcome;
-    private final List<Answer> answers = new ArrayList<>();
+    /** Null until they are asked for. */
+    private List<Answer> answers;
 
     /** Runs {@code size} nodes and the client. */
     public Interview(Trial<? extends Node<?>> trial, int size, Settings settings, List<Question> questions) {
@@ -140,11 +140,6 @@ public final class Interview {
         nodes.add(asker);
         // Without a strict digest, only the messages that a check reads are written as text.
         outcome = trial.run(size, settings.withStrict(false), nodes, nemesis);
-        List<Event> events = select(e -> e.kind() == Kind.DELIVER && e.node().index() == size);
-        List<Client.Heard> heard = ((Client) outcome.nodes().get(size)).heard;
-        for (int i = 0; i < heard.size(); i++) {
-            answers.add(new Answer(heard.get(i).from(), heard.get(i).said(), i < events.size() ? events.get(i) : null));
-        }
     }
 
     public Trace trace() {
@@ -158,7 +153,15 @@ public final class Interview {
 
     /** All that the client has heard, in that order. */
     public List<Answer> answers() {
-        return Collections.unmodifiableList(answers);
+        if (answers != null) return answers;
+        var all = new ArrayList<Answer>();
+        List<Event> events = Find.all(trace(), e -> e.kind() == Kind.DELIVER && e.node().index() == size);
+        List<Client.Heard> heard = ((Client) outcome.nodes().get(size)).heard;
+        for (int i = 0; i < heard.size(); i++) {
+            all.add(new Answer(heard.get(i).from(), heard.get(i).said(), i < events.size() ? events.get(i) : null));
+        }
+        answers = List.copyOf(all);
+        return answers;
     }
 
     /** Whether the nodes said anything to each other. */
@@ -174,14 +177,7 @@ public final class Interview {
     /** What the nodes sent to each other from this time on. */
     public List<Event> sent(Duration since) {
         long from = since.toNanos();
-        return select(e -> e.kind() == Kind.SEND && e.time() >= from && e.from().index() < size && e.to().index() < size);
-    }
-
-    /** The events that pass a test, which must not look at their messages. */
-    public List<Event> select(Predicate<Event> test) {
-        var found = new ArrayList<Event>();
-        for (Event e : LazyList.outline(trace().events())) if (test.test(e)) found.add(trace().events().get((int) e.seq()));
-        return found;
+        return Find.all(trace(), e -> e.kind() == Kind.SEND && e.time() >= from && e.from().index() < size && e.to().index() < size);
     }
 
     /** All nodes but this one, of so many. */

@@ -29,6 +29,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Mutants no one thought of: the reference with one instruction changed. A comparison is turned round or moved by one, a constant or
@@ -74,7 +76,17 @@ final class Mechanical {
         return new Mechanical(answer).load("");
     }
 
+    /** The class with its class file changed in some other way. */
+    static Class<?> redefined(Class<?> answer, UnaryOperator<byte[]> edit) {
+        var source = new Mechanical(answer);
+        return source.load(() -> edit.apply(source.bytes(answer.getName())));
+    }
+
     private Class<?> load(String change) {
+        return load(() -> rewritten(change));
+    }
+
+    private Class<?> load(Supplier<byte[]> changed) {
         var loader = new ClassLoader(reference.getClassLoader()) {
             @Override protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
                 // A nest lives in one loader: the classes around and inside the changed one are defined anew beside it.
@@ -82,7 +94,7 @@ final class Mechanical {
                 if (!name.equals(nest) && !name.startsWith(nest + "$")) return super.loadClass(name, resolve);
                 Class<?> loaded = findLoadedClass(name);
                 if (loaded != null) return loaded;
-                byte[] code = name.equals(reference.getName()) ? rewritten(change) : bytes(name);
+                byte[] code = name.equals(reference.getName()) ? changed.get() : bytes(name);
                 return defineClass(name, code, 0, code.length);
             }
         };

@@ -43,6 +43,7 @@ public final class FaultModel extends Copyable<FaultModel> {
     private List<Integer> network, mortal;
     private Set<Failure> failures = Collections.unmodifiableSet(EnumSet.allOf(Failure.class));
     private Duration longest = Duration.ofHours(3), recovery = Duration.ofSeconds(10);
+    private Duration timeout;
     private int client = -1;
 
     private FaultModel(List<Integer> nodes) {
@@ -85,6 +86,14 @@ public final class FaultModel extends Copyable<FaultModel> {
         return with(copy -> copy.recovery = positive(time));
     }
 
+    /**
+     * The system reacts to a failure after about this long, so most faults last about as long. If not
+     * set, the search goes by the nodes' timers, which misleads it if they count ticks.
+     */
+    public FaultModel timingOutAfter(Duration time) {
+        return with(copy -> copy.timeout = positive(time));
+    }
+
     /** The search tells this client when to send requests, so that it can aim them like faults. */
     public FaultModel cueing(int node) {
         return with(copy -> copy.client = node);
@@ -115,6 +124,11 @@ public final class FaultModel extends Copyable<FaultModel> {
 
     public Duration recovery() {
         return recovery;
+    }
+
+    /** Null if it is not known. */
+    public Duration timeout() {
+        return timeout;
     }
 
     /** The node that gets cues; -1 if none does. */

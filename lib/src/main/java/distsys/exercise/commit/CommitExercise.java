@@ -15,6 +15,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Search;
 import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
@@ -139,6 +140,13 @@ public final class CommitExercise implements Exercise {
                 .violation(marks.getLast().event(), marks.getLast().label());
     }
 
+    @Override public Search<?, ?> search() {
+        return Search.<Party, Transaction>of(Transaction::new).onlyIf(Transaction::knowsWhatIsImpossible).steps(120_000)
+                .checking("agree", CommitExercise::agree).checking("veto", CommitExercise::veto).checking("ends", (trial, all) -> {
+                    if (!all.cutShort) ends(trial, all);                    // to ask very often breaks no rule
+                });
+    }
+
     @Order(1)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
             @Rule(value = "While nothing fails, all nodes commit if every part is possible, the coordinator, too", mutant = "VotesItself"),
@@ -205,7 +213,6 @@ public final class CommitExercise implements Exercise {
                 Weather.RELAPSE)) {
             check.accept(Transaction.of(trial, weather));
         }
-        Transaction.underDenseFaults(trial).forEach(check);
     }
 
     static void agree(Trial<Party> trial, Transaction all) {
@@ -233,10 +240,8 @@ public final class CommitExercise implements Exercise {
                     + "`participants()`, and in `decision`, if `commit` is true. Send `Vote(true)` only after checking `possible()`."})
     @DisplayName("No node commits before all participants have voted yes")
     void veto(Trials<Party> trials) {
-        trials.ifNever(VOTED).andOnce(trial -> veto(trial, Transaction.of(trial, Weather.STRAGGLER, Transaction.CROWD))).each(trial -> {
-            veto(trial, Transaction.of(trial, Weather.ROUGH));
-            for (Transaction all : Transaction.underDenseFaults(trial)) veto(trial, all);
-        });
+        trials.ifNever(VOTED).andOnce(trial -> veto(trial, Transaction.of(trial, Weather.STRAGGLER, Transaction.CROWD)))
+                .each(trial -> veto(trial, Transaction.of(trial, Weather.ROUGH)));
     }
 
     static void veto(Trial<Party> trial, Transaction all) {

@@ -1,13 +1,14 @@
 package distsys.exercise.commit;
 
 import distsys.algo.commit.Party;
-import distsys.exercise.DenseFaults;
+import distsys.exercise.Find;
 import distsys.judge.grade.Trial;
 import distsys.model.Keyed;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Distribution;
 import distsys.run.Fault;
+import distsys.run.FaultModel;
 import distsys.run.Outcome;
 import distsys.run.Settings;
 import distsys.trace.Event;
@@ -21,7 +22,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -68,12 +68,9 @@ final class Transaction {
     private static final int INSIDE = 100;
     /** So do those of a crash while a message is late. */
     private static final int MEANWHILE = 101;
-    /** The draws of a trial's dense faults begin here. */
-    private static final int DENSE_DRAWS = 200;
-    /** How many runs with dense faults a trial has, and how many variants of each at most. */
-    private static final int DENSE_RUNS = 6, VARIANTS = 4;
-    /** Dense faults begin when the client's messages have arrived. */
-    private static final Duration DENSE_FROM = Duration.ofMillis(6);
+    /** Fast enough to fit a whole exchange between two timeouts; ordinary; and so uneven that messages often overtake each other. */
+    private static final List<Distribution> LATENCIES =
+            List.of(Distribution.uniform(ms(1).dividedBy(10), ms(1).dividedBy(2)), LATENCY, Distribution.uniform(ms(1), ms(20)));
     /** A fault outlasts any sensible patience, and still leaves the nodes their three seconds before {@link #END}. */
     private static final int SHORTEST = 30, LONGEST = 900;
 
@@ -155,41 +152,28 @@ final class Transaction {
         read();
     }
 
-    private Transaction(Trial<Party> trial, DenseFaults faults, int participants, Set<Integer> impossible) {
-        machines = participants + 1;
-        this.impossible.addAll(impossible);
+    /** A run of the fault search. Most have two participants, which are enough for most bugs. */
+    Transaction(Trial<Party> trial) {
+        Keyed draws = trial.draws(0);
+        machines = 1 + (draws.chance(0.6) ? 2 : 1 + draws.nextInt(trial.size()));
+        if (draws.chance(0.2)) impossible.add(1 + draws.nextInt(machines - 1));
         var nodes = new ArrayList<Supplier<? extends Node<?>>>(Collections.nCopies(machines, trial.nodes()));
-        Settings settings = faults.applyTo(trial.settings());
-        if (!impossible.isEmpty()) {
-            nodes.add(() -> new Client(this.impossible));
-            settings = settings.withLatency(LATENCY);                       // or the news could arrive after the vote
-        }
-        end = settings.until();
+        if (!impossible.isEmpty()) nodes.add(() -> new Client(impossible));
+        trial.underFaults(FaultModel.among(machines).recoveringWithin(END));
+        Settings settings = trial.settings().withLatency(impossible.isEmpty() ? draws.pick(LATENCIES) : LATENCY);
         Outcome<Node<?>> outcome = trial.run(machines, settings, nodes);
         trace = outcome.trace();
+        whole = trial.healed();
+        end = whole.plus(END);
         cutShort = outcome.ending() == Outcome.Ending.BUDGET;
         read();
     }
 
-    /** Short transactions under dense random faults. Only their safety can be judged: they may end before a patient answer does. */
-    static List<Transaction> underDenseFaults(Trial<Party> trial) {
-        return trial.once("dense faults", () -> {
-            // The grader carries its hardships over to a trial's next round by their position, and the number of variants depends on the
-            // answer. So the variants come last, and all of these runs have the same nodes.
-            int participants = trial.draws(DENSE_DRAWS).chance(0.7) ? 2 : 1 + trial.draws(DENSE_DRAWS + 1).nextInt(trial.size());
-            var all = new ArrayList<Transaction>();
-            var variants = new ArrayList<Supplier<Transaction>>();
-            for (int i = 0; i < DENSE_RUNS; i++) {
-                Keyed draws = trial.draws(DENSE_DRAWS + 2 + i);
-                Set<Integer> impossible = draws.chance(0.2) ? Set.of(1 + draws.nextInt(participants)) : Set.of();
-                var faults = DenseFaults.drawn(draws, participants + 1, DENSE_FROM, ms(draws.pick(List.of(100, 300, LONGEST))));
-                all.add(new Transaction(trial, faults, participants, impossible));
-                for (DenseFaults variant : faults.aimedAtLateSyncs(all.getLast().trace, draws, VARIANTS)) {
-                    variants.add(() -> new Transaction(trial, variant, participants, impossible));
-                }
-            }
-            for (Supplier<Transaction> variant : variants) all.add(variant.get());
-            return all;
+    /** Whether each node whose part is impossible had saved that news before it did anything else. */
+    boolean knowsWhatIsImpossible() {
+        return impossible.stream().allMatch(node -> {
+            List<Event> own = Find.all(trace, e -> e.time() > 0 && e.node() != null && e.node().index() == node && e.kind() != Kind.FAULT);
+            return own.size() > 1 && own.getFirst().type().equals("Impossible") && own.get(1).kind() == Kind.SYNC;
         });
     }
 

@@ -11,6 +11,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Search;
 import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
@@ -75,6 +76,8 @@ public final class FailoverExercise implements Exercise {
 
     /** The customer writes three times in this many nanoseconds. */
     private static final long LATELY = 150_000_000;
+    /** More calls of look() than fit into PATIENCE, with a margin. */
+    private static final int LOOKS = 10;
 
     @Override public Description view() {
         // The learner's controller has a field called primary too; only servers have followed.
@@ -91,6 +94,14 @@ public final class FailoverExercise implements Exercise {
 
     @Override public Shown picture(Trace failing, List<Description.Mark> marks) {
         return marks.isEmpty() || failing.changes().isEmpty() ? null : RolesPicture.of(failing, marks);
+    }
+
+    @Override public Search<?, ?> search() {
+        return Search.of(Service::searched).onlyIf(Service::deliversPromotions).steps(200_000)
+                .checking("keeps", FailoverExercise::losesNothing).checking("one", FailoverExercise::onePerEpoch)
+                .checking("stays", run -> run.leads.forEach(lead -> needed(run, lead)))
+                .checking("again", FailoverExercise::notices)
+                .checking("again", run -> serves(run, run.healed.plus(Service.SETTLED).toNanos()));
     }
 
     @Order(1)
@@ -166,9 +177,10 @@ public final class FailoverExercise implements Exercise {
                         + "is strictly greater than PATIENCE."})
     @DisplayName("No failover begins before PATIENCE has run out")
     void stays(Trials<Controller> trials) {
-        trials.each(trial -> {
+        trials.ifNever("did your controller promote a server").each(trial -> {
             for (Weather weather : Weather.all(trial)) {
                 var run = Service.of(trial, weather);
+                if (!run.leads.isEmpty()) trial.acted();
                 for (Lead lead : run.leads) needed(run, lead);
             }
             serves(Service.of(trial, Weather.SLOW));
@@ -260,6 +272,16 @@ public final class FailoverExercise implements Exercise {
         serves(run);
     }
 
+    /** However the faults ended, the last primary was never silent for much too long. */
+    private static void notices(Service run) {
+        Lead last = run.before(Long.MAX_VALUE);
+        int primary = last == null ? 1 : last.server();
+        Event silent = run.silentSince(primary, last == null ? 0 : last.event().time(), run.healed.toNanos(), LOOKS);
+        if (silent == null) return;
+        int at = (int) (silent.time() / 1_000_000), free = (int) run.healed.toMillis();
+        throw notReplaced(run, last, new Outage(primary, at, free, "fell silent at " + Times.text(Plan.ms(at))));
+    }
+
     /** If the server that fails is the primary, a new epoch begins soon. */
     private static void replaced(Service run, Outage outage) {
         long at = Plan.ms(outage.at()).toNanos(), latest = Plan.ms(outage.deadline()).toNanos();
@@ -280,8 +302,12 @@ public final class FailoverExercise implements Exercise {
 
     /** When all is over, writes are acknowledged: a primary whose followers are fenced is of no use. */
     private static void serves(Service run) {
+        serves(run, run.trace.end() - LATELY);
+    }
+
+    private static void serves(Service run, long since) {
         long last = run.acknowledged();
-        if (last >= run.trace.end() - LATELY) return;
+        if (last >= since) return;
         Violation found = broken("writes-no-longer-acknowledged", "Writes are no longer acknowledged.",
                 "The customer kept writing until " + Times.text(run.trace.end())
                 + ", and at least two servers could reach each other and the controller. But "

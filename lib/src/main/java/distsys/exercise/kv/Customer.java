@@ -17,6 +17,7 @@ import distsys.trace.Operation.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * A client of the store. It does its errands one after the other. Each has a number, under which it is asked of one server after the other
@@ -51,6 +52,9 @@ final class Customer extends Node<Object> {
     private final List<Told> told = new ArrayList<>();
     private final List<Heard> heard = new ArrayList<>();
     private int server;
+    private transient int copies = 1;
+    /** Null if it does all its errands. */
+    private transient Supplier<Duration> end;
 
     /** One that asks this server first. */
     Customer(int servers, int first, Duration patience, List<Errand> errands, History.Recorder recorder) {
@@ -59,6 +63,16 @@ final class Customer extends Node<Object> {
         this.errands = errands;
         this.recorder = recorder;
         server = first % servers;
+    }
+
+    /** From now on it sends each request twice, so that both get into the log. */
+    void stutter() {
+        copies = 2;
+    }
+
+    /** Once this time has come, it leaves out all errands but its last. */
+    void finishAfter(Supplier<Duration> time) {
+        end = time;
     }
 
     /** What came of its errands, in order; the last one may be open. */
@@ -82,7 +96,9 @@ final class Customer extends Node<Object> {
 
     private void next() {
         if (told.size() == errands.size()) return;
-        Duration left = errands.get(told.size()).at().minus(now());
+        boolean isLate = end != null && now().compareTo(end.get()) >= 0;
+        if (isLate) errands.subList(told.size(), errands.size() - 1).clear();
+        Duration left = isLate ? Duration.ZERO : errands.get(told.size()).at().minus(now());
         after(left.isNegative() ? Duration.ZERO : left, new Go(told.size() + 1));
     }
 
@@ -115,7 +131,7 @@ final class Customer extends Node<Object> {
     }
 
     private void ask(int number) {
-        send(NodeId.of(server), new ClientRequest(number, told.getLast().what()));
+        for (int i = 0; i < copies; i++) send(NodeId.of(server), new ClientRequest(number, told.getLast().what()));
         after(patience, new AskAgain(number));
     }
 

@@ -7,6 +7,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Search;
 import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
@@ -45,6 +46,11 @@ import org.junit.jupiter.api.Order;
             @Rule(value = "Every waiting client gets its reply", mutant = "AnswersOnce")})
 public final class KvOnceExercise implements Exercise {
 
+    @Override public Search<?, ?> search() {
+        return Search.of(StoreSearch::apart).steps(StoreSearch.STEPS).checking("once", Claims::onceThoughStale)
+                .checking("answered", Claims::served);
+    }
+
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 6, rules = {
             @Rule(value = "A request that arrives twice is executed once", mutant = "HasNoTable"),
@@ -66,7 +72,6 @@ public final class KvOnceExercise implements Exercise {
                         + "number, and send the stored reply. A missing key reads as \"\"."})
     @DisplayName("Each acknowledged request is executed exactly once, despite crashes and late messages")
     void once(Trials<Node<?>> trials) {
-        trials.andThen(Storms::apart);
         trials.ifNever("did your store answer a client").andOnce(trial -> Claims.once(trial, LongRuns.crowd(trial, false))).each(trial -> {
             for (Weather weather : weathers(trial)) Claims.once(trial, Serving.apart(trial, weather, 1 + trial.length()));
             if (isScripted(trial)) {

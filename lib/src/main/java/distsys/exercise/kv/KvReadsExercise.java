@@ -7,6 +7,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Search;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
@@ -19,6 +20,11 @@ import org.junit.jupiter.api.Order;
                 + "A read that goes through the log asks them. It costs an entry; lesson 45 has two ways to read that cost less.",
         visible = @Runs(seeds = 10, length = 4, nodes = {3, 5}), submission = @Runs(seeds = 30, length = 6, nodes = {3, 5}))
 public final class KvReadsExercise implements Exercise {
+
+    @Override public Search<?, ?> search() {
+        return Search.of(StoreSearch::together).steps(StoreSearch.STEPS).checking("linearizable", Claims::linearizable)
+                .checking("answered", Claims::served);
+    }
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 7, rules = {
@@ -39,7 +45,6 @@ public final class KvReadsExercise implements Exercise {
                         + "skipping duplicate writes."})
     @DisplayName("Reads and writes of all clients are linearizable, even while a leader is cut off")
     void linearizable(Trials<Node<?>> trials) {
-        trials.andThen(Storms::together);
         trials.ifNever("did your store answer a client").andOnce(KvReadsExercise::longRuns).each(trial -> {
             Claims.linearizable(trial, Serving.deposed(trial));
             for (Weather weather : Weather.values()) Claims.linearizable(trial, Serving.together(trial, weather));

@@ -9,6 +9,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Search;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.model.Node;
@@ -30,6 +31,11 @@ public final class KvSnapshotsExercise implements Exercise {
     /** By how many characters a disk may grow in 160 requests: longer numbers, and a few entries that are still open. */
     private static final int MORE = 300;
 
+    @Override public Search<?, ?> search() {
+        return Search.of(StoreSearch::apart).steps(StoreSearch.STEPS).checking("kept", Claims::onceThoughStale)
+                .checking("kept", Claims::served);
+    }
+
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 7, rules = {
             @Rule(value = "The snapshot holds the data", mutant = "ForgetsTheData"),
@@ -48,7 +54,6 @@ public final class KvSnapshotsExercise implements Exercise {
                         + "and refill them from it."})
     @DisplayName("What was executed before a snapshot is neither lost nor executed again")
     void kept(Trials<Node<?>> trials) {
-        trials.andThen(Storms::apart);
         trials.ifNever("did your store answer a client").andOnce(KvSnapshotsExercise::crowd).each(trial -> {
             Serving unheard = Snapshots.unheard(trial);
             Claims.once(trial, unheard);

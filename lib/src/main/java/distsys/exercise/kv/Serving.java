@@ -12,7 +12,6 @@ import distsys.model.Node;
 import distsys.run.Fault;
 import distsys.run.Outcome;
 import distsys.run.Settings;
-import distsys.run.sim.Steering;
 import distsys.trace.Event;
 import distsys.trace.History;
 import distsys.trace.Kind;
@@ -22,7 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -47,14 +46,15 @@ final class Serving {
     private final List<Customer> customers = new ArrayList<>();
     private final History history;
     private String setting = "";
+    private Duration healed = Weather.CALM;
 
     /** Serves these errands, a list for each customer, and leaves time for the last of them. */
     Serving(Trial<? extends Node<?>> trial, int servers, Settings settings, List<List<Errand>> errands) {
-        this(trial, servers, settings, errands, null);
+        this(trial, servers, settings, errands, _ -> { });
     }
 
-    /** @param nemesis adds faults, and may end the run sooner; null for none */
-    Serving(Trial<? extends Node<?>> trial, int servers, Settings settings, List<List<Errand>> errands, Predicate<Steering> nemesis) {
+    /** @param meet is shown each customer when it is made, and may keep it */
+    Serving(Trial<? extends Node<?>> trial, int servers, Settings settings, List<List<Errand>> errands, Consumer<Customer> meet) {
         var recorder = History.recorder();
         List<Supplier<? extends Node<?>>> nodes = new ArrayList<>(Collections.nCopies(servers, trial.nodes()));
         Duration last = Duration.ZERO;
@@ -62,9 +62,13 @@ final class Serving {
             int which = i;
             List<Errand> mine = errands.get(i);
             if (mine.getLast().at().compareTo(last) > 0) last = mine.getLast().at();
-            nodes.add(() -> new Customer(servers, which, WAITS[which % WAITS.length], mine, recorder));
+            nodes.add(() -> {
+                var customer = new Customer(servers, which, WAITS[which % WAITS.length], mine, recorder);
+                meet.accept(customer);
+                return customer;
+            });
         }
-        outcome = trial.run(servers, settings.withUntil(last.plus(PATIENCE)), nodes, nemesis);
+        outcome = trial.run(servers, settings.withUntil(last.plus(PATIENCE)).withStrict(false), nodes);
         for (Node<?> node : outcome.nodes()) if (node instanceof Customer customer) customers.add(customer);
         history = recorder.history();
     }
@@ -241,6 +245,16 @@ final class Serving {
     Serving described(String sentences) {
         setting = sentences + " ";
         return this;
+    }
+
+    Serving healedAt(Duration time) {
+        healed = time;
+        return this;
+    }
+
+    /** When all faults were over, unless the run is {@linkplain #described described}. */
+    Duration healed() {
+        return healed;
     }
 
     /** What a report begins with; empty for a usual run. */

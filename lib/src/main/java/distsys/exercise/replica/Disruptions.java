@@ -60,19 +60,6 @@ final class Disruptions {
         for (int i = 1; i < servers.size(); i++) cut(servers.subList(0, i), servers.subList(i, i + 1), false);
     }
 
-    /** Holds back what is sent between this server and some others in the next moments, briefly or for several terms. */
-    void delay(int server) {
-        List<Integer> one = List.of(server), some = draws.shuffled(allBut(one)).subList(0, 1 + draws.nextInt(all.size() - 1));
-        Duration until = now().plusMillis(10 + draws.nextInt(50));
-        Duration by = Duration.ofMillis(draws.chance(0.5) ? 20 + draws.nextInt(80) : 200 + draws.nextInt(700));
-        simulation.inject(draws.chance(0.5) ? new Fault.Lag(now(), until, one, some, by) : new Fault.Lag(now(), until, some, one, by));
-    }
-
-    /** Doubles the speed of one server's clock, so that it wins elections more often than the others. */
-    void hurry(int server) {
-        simulation.inject(new Fault.ClockDrift(now(), server, 1));
-    }
-
     /** Crashes those of the servers that are up, and restarts them: between two handlers, or {@code inside} their next ones. */
     void reboot(List<Integer> servers, boolean inside) {
         for (int server : servers) {

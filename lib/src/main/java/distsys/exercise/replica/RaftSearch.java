@@ -32,6 +32,7 @@ final class RaftSearch {
     private static final Duration RECOVERY = Play.PATIENCE.multipliedBy(5);
     /** Part A cannot ask for notes, so most of its runs use all of their time. */
     private static final Duration ELECTION = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofMillis(270);
 
     final Seen run;
     private final Trial<Node<?>> trial;
@@ -51,10 +52,11 @@ final class RaftSearch {
 
     private RaftSearch(Trial<Node<?>> trial, boolean notes, boolean restarts) {
         this.trial = trial;
-        size = trial.size();
         draws = trial.draws(0);
+        // Three servers show most bugs, in half as many steps.
+        size = draws.chance(0.6) ? 3 : trial.size();
         reached = new int[size];
-        FaultModel model = FaultModel.among(size).cueing(size)
+        FaultModel model = FaultModel.among(size).cueing(size).timingOutAfter(TIMEOUT)
                 .recoveringWithin(notes ? RECOVERY : ELECTION);
         trial.underFaults(restarts ? model : model.only(LOSS, DELAY, DUPLICATION, PAUSE))
                 .endingWhen(Kind.LOG, e -> notes ? hasRecovered(e) : isHealed && Seen.term(e) > 0);

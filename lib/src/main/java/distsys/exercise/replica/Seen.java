@@ -214,7 +214,7 @@ final class Seen {
 
     /** This server's syncs since then. */
     List<Event> syncs(int server, Duration since) {
-        return interview.select(e -> e.kind() == Kind.SYNC && e.node().index() == server && e.time() >= since.toNanos());
+        return Find.all(trace(), e -> e.kind() == Kind.SYNC && e.node().index() == server && e.time() >= since.toNanos());
     }
 
     /** The first of them that follows a send in the same handler: that message may have promised what was not on disk yet. */
@@ -224,7 +224,7 @@ final class Seen {
 
     /** The sends and syncs of the same server at the same instant, before this one. */
     List<Event> effectsBefore(Event sync) {
-        return interview.select(e -> e.time() == sync.time() && e.seq() < sync.seq() && sync.node().equals(e.node())
+        return Find.all(trace(), e -> e.time() == sync.time() && e.seq() < sync.seq() && sync.node().equals(e.node())
                 && (e.kind() == Kind.SEND || e.kind() == Kind.SYNC));
     }
 
@@ -237,7 +237,7 @@ final class Seen {
 
     /** The client's requests, as they were sent. */
     List<Event> requests() {
-        return interview.select(e -> e.kind() == Kind.SEND && e.node().index() == size);
+        return Find.all(trace(), e -> e.kind() == Kind.SEND && e.node().index() == size);
     }
 
     /** Messages among the servers since then. */

@@ -16,27 +16,25 @@ import java.util.function.Function;
 import java.util.function.IntConsumer;
 
 /**
- * Random runs that suit a Raft of any design. Only safety is judged in them, since no leader is given time to finish anything.
- *
- * <p>In the short ones a {@link Director} follows one of the {@link Plots}, which reach in a few steps what chance reaches once in
- * thousands of runs. In the long ones a {@link Nemesis} keeps changing the leader, which finds what no plot foresees.
+ * Random runs that suit a Raft of any design. A {@link Director} follows one of the {@link Plots}, which reach in a few steps what even
+ * the {@linkplain RaftSearch fault search} seldom does. Only safety is judged in them, since no leader is given time to finish anything.
  */
 enum Storms {
 
     /** Part A: no notes. */
-    ELECTIONS(false, false, 2, List.of(new Share(Plots::contest, 32), new Share(Plots::nearMisses, 4),
+    ELECTIONS(false, false, List.of(new Share(Plots::contest, 32), new Share(Plots::nearMisses, 4),
             new Share(Plots::lateSupport, 4), new Share(Plots::unevenContest, 16))),
     /** Part B. */
-    NOTES(true, false, 7, List.of(new Share(Plots::repair, 12), new Share(Plots::interruptedRepair, 10),
+    NOTES(true, false, List.of(new Share(Plots::repair, 12), new Share(Plots::interruptedRepair, 10),
             new Share(Plots::secondTerm, 4), new Share(Plots::comeback, 4), new Share(Plots::echoes, 2),
             new Share(Plots::lateCampaign, 3), new Share(Plots::shortReign, 1), new Share(Plots::lateCampaignInAHighTerm, 2),
             new Share(Plots::contestAfterNotes, 1), new Share(Plots::staleRequests, 2), new Share(Plots::interruptedLongRepair, 4))),
     /** Part C. */
-    CRASHES(true, true, 4, List.of(new Share(Plots::contest, 72), new Share(Plots::repair, 4),
+    CRASHES(true, true, List.of(new Share(Plots::contest, 72), new Share(Plots::repair, 4),
             new Share(Plots::interruptedRepair, 12), new Share(Plots::comeback, 4), new Share(Plots::echoes, 2),
             new Share(Plots::tornVote, 3))),
     /** Part D. */
-    SNAPSHOTS(true, true, 6, List.of(new Share(Plots::repair, 3), new Share(Plots::comeback, 18), new Share(Plots::echoes, 6),
+    SNAPSHOTS(true, true, List.of(new Share(Plots::repair, 3), new Share(Plots::comeback, 18), new Share(Plots::echoes, 6),
             new Share(Plots::lateSnapshot, 8), new Share(Plots::missedSnapshots, 10), new Share(Plots::emptyLog, 3),
             new Share(Plots::repairBySnapshot, 10), new Share(Plots::relayedSnapshot, 3)));
 
@@ -46,27 +44,21 @@ enum Storms {
     /** Of the answer's code: enough for one that ticks every millisecond. */
     static final long STEPS_PER_SEED = 3_000_000;
 
-    /** Figure 8 takes five. */
-    private static final int ELECTIONS_EACH = 8;
     /** Scripted runs use the lower numbers of a trial's random streams. */
-    private static final int PROBE_STREAM = 99, FIRST_STORM_STREAM = 100, FIRST_PLOT_STREAM = 200;
-    private static final Distribution UNEVEN = Distribution.uniform(Duration.ofMillis(1), Duration.ofMillis(30));
+    private static final int PROBE_STREAM = 99, FIRST_PLOT_STREAM = 200;
     private static final Distribution FAST = Distribution.uniform(Duration.ofMillis(1), Duration.ofMillis(3));
 
     private final boolean notes;
-    private final boolean restarts;
-    /** For each seed. */
-    private final int storms;
+    final boolean restarts;
     private final List<Share> shares;
 
-    Storms(boolean notes, boolean restarts, int storms, List<Share> shares) {
+    Storms(boolean notes, boolean restarts, List<Share> shares) {
         this.notes = notes;
         this.restarts = restarts;
-        this.storms = storms;
         this.shares = shares;
     }
 
-    /** Checks a claim on all runs of a seed, the short ones first. Properties that ask for the same runs share them. */
+    /** Checks a claim on all runs of a seed. Properties that ask for the same runs share them. */
     Consumer<Trial<Node<?>>> check(Consumer<Seen> claim) {
         return trial -> {
             int next = FIRST_PLOT_STREAM;
@@ -75,10 +67,6 @@ enum Storms {
                     int stream = next++;
                     claim.accept(trial.once(name() + " " + stream, () -> directed(trial, trial.draws(stream), share.plot())));
                 }
-            }
-            for (int i = 0; i < storms; i++) {
-                int stream = FIRST_STORM_STREAM + i;
-                claim.accept(trial.once(name() + " " + stream, () -> storm(trial, trial.draws(stream))));
             }
         };
     }
@@ -103,19 +91,12 @@ enum Storms {
         });
     }
 
-    /** A run of about 2,000 events. */
-    Seen storm(Trial<Node<?>> trial, Draws draws) {
-        Settings settings = settings(trial, draws);
-        if (draws.chance(0.3)) settings = settings.withDuplication(0.2).withLoss(0.05).withLatency(UNEVEN);
-        return run(trial, settings, ask -> new Nemesis(draws, trial.size(), ELECTIONS_EACH, restarts, ask));
-    }
-
-    private static Settings settings(Trial<?> trial, Draws draws) {
+    static Settings settings(Trial<?> trial, Draws draws) {
         return trial.settings().withSeed(draws.nextLong() >>> 32);
     }
 
     /** @param adversaryThatAsks is given a way to send a new note to a server */
-    private Seen run(Trial<Node<?>> trial, Settings settings, Function<IntConsumer, Adversary> adversaryThatAsks) {
+    Seen run(Trial<Node<?>> trial, Settings settings, Function<IntConsumer, Adversary> adversaryThatAsks) {
         var questions = new ArrayDeque<Question>();
         int[] asked = {0};
         Adversary adversary = adversaryThatAsks.apply(server -> {

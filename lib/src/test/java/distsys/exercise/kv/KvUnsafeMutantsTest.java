@@ -10,13 +10,19 @@ import distsys.exercise.UnsafeMutants;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Exercises;
 import distsys.judge.grade.Grader;
+import distsys.judge.grade.SearchAlone;
 import distsys.judge.grade.Verdict;
+import distsys.model.Draws;
+import distsys.run.Fault;
 import distsys.run.Settings;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -43,26 +49,39 @@ class KvUnsafeMutantsTest extends UnsafeMutants {
         return HarshRuns.violation(answer, 16, new int[] {3, 5}, trial -> {
             Settings settings = HarshRuns.settings(trial, true);
             var faults = new ArrayList<>(settings.faults());
-            faults.addAll(Storms.betweenClientsAndServers(trial.draws(3), trial.size(), HarshRuns.LENGTH));
+            faults.addAll(betweenClientsAndServers(trial.draws(3), trial.size(), HarshRuns.LENGTH));
             var run = new Serving(trial, trial.size(), settings.withFaults(faults).withEvents(300_000),
-                    Storms.steadyLoad(trial.draws(2), sharesKeys, HarshRuns.LENGTH));
+                    StoreSearch.load(trial.draws(2), Serving.CUSTOMERS, sharesKeys, HarshRuns.LENGTH));
             if (sharesKeys) Claims.linearizable(trial, run);
             else Claims.onceThoughStale(trial, run);
         });
     }
 
-    /** After a restart, such a store takes a barrier of its earlier life for the one that a read is waiting for. */
-    @Tag("slow")
-    @Test void theStormsFindABugThatNeedsARestartUnderLoad() throws IOException {
-        Class<?> answer = rightAnswer("barriers").replace(" && barrier.life() == life", "").load();
-        assertTrue(HarshRuns.violation(answer, 30, new int[] {3}, Storms::together).isPresent());
+    /** Replies are lost, and requests arrive after their clients have moved on. */
+    private static List<Fault> betweenClientsAndServers(Draws draws, int servers, Duration until) {
+        List<Integer> all = IntStream.range(0, servers).boxed().toList();
+        var faults = new ArrayList<Fault>();
+        for (Duration at = Weather.BEGIN; at.compareTo(until) < 0; at = at.plusMillis(100 + draws.nextInt(200))) {
+            List<Integer> client = List.of(draws.pick(Serving.customers(servers)));
+            faults.add(draws.chance(0.5) ? new Fault.Cut(at, at.plusMillis(90), all, client, true)
+                    : new Fault.Lag(at, at.plusMillis(90), client, all, Duration.ofMillis(draws.nextInt(900))));
+        }
+        return faults;
     }
 
-    @Test void theStormsOfPartAFindRepeatedWritesButLeaveStaleReadsToPartB() {
-        int[] three = {3};
-        assertTrue(HarshRuns.violation(KvOnceMutants.KnowsTheLastOnly.class, 30, three, Storms::apart).isPresent());
-        assertEquals(Optional.empty(), HarshRuns.violation(KvReadsMutants.ReadsFromMemory.class, 4, three, Storms::apart));
-        assertTrue(HarshRuns.violation(KvReadsMutants.ReadsFromMemory.class, 30, three, Storms::together).isPresent());
+    /** After a restart, such a store takes a barrier of its earlier life for the one that a read is waiting for. */
+    @Tag("slow")
+    @Test void theSearchFindsABugThatNeedsARestartUnderLoad() throws IOException {
+        Class<?> answer = rightAnswer("barriers").replace(" && barrier.life() == life", "").load();
+        assertEquals(Set.of("linearizable"), SearchAlone.failures(Exercises.named("60-kv-reads"), answer).keySet());
+    }
+
+    @Tag("slow")
+    @Test void theSearchOfPartAFindsRepeatedWritesButLeavesStaleReadsToPartB() {
+        Exercise partA = Exercises.named("60-kv-once"), partB = Exercises.named("60-kv-reads");
+        assertTrue(SearchAlone.failures(partA, KvOnceMutants.KnowsTheLastOnly.class).containsKey("once"));
+        assertEquals(Map.of(), SearchAlone.failures(partA, KvReadsMutants.ReadsFromMemory.class));
+        assertTrue(SearchAlone.failures(partB, KvReadsMutants.ReadsFromMemory.class).containsKey("linearizable"));
     }
 
     @Tag("slow")

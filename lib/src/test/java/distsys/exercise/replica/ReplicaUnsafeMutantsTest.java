@@ -66,7 +66,7 @@ class ReplicaUnsafeMutantsTest extends UnsafeMutants {
         return HarshRuns.violation(answer, part == ELECTION ? 4 : 20, new int[] {3, 5}, trial -> {
             assertNoHarm(steadyLoad(trial, part));
             Storms storms = part == ELECTION ? Storms.ELECTIONS : part < PERSISTENCE ? Storms.NOTES : Storms.CRASHES;
-            for (int number = 0; number < 6; number++) assertNoHarm(storms.storm(trial, trial.draws(100 + number)));
+            for (int number = 0; number < 6; number++) assertNoHarm(Nemesis.storm(storms, trial, trial.draws(100 + number)));
         });
     }
 

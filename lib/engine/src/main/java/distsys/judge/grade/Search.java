@@ -2,6 +2,7 @@ package distsys.judge.grade;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -28,12 +29,12 @@ public final class Search<T, R> {
     final Function<Trial<T>, R> scenario;
     final Predicate<R> isFair;
     /** By property. */
-    final Map<String, Consumer<R>> claims;
+    final Map<String, BiConsumer<Trial<T>, R>> claims;
     /** In the visible check. */
     final long steps;
 
     private Search(Function<Trial<T>, R> scenario, Predicate<R> isFair,
-                   Map<String, Consumer<R>> claims, long steps) {
+                   Map<String, BiConsumer<Trial<T>, R>> claims, long steps) {
         this.scenario = scenario;
         this.isFair = isFair;
         this.claims = claims;
@@ -53,8 +54,13 @@ public final class Search<T, R> {
      * run. At least one claim should demand progress after {@link Trial#healed}.
      */
     public Search<T, R> checking(String property, Consumer<R> claim) {
+        return checking(property, (_, run) -> claim.accept(run));
+    }
+
+    /** The same for a claim that also takes the run's trial. */
+    public Search<T, R> checking(String property, BiConsumer<Trial<T>, R> claim) {
         var all = new LinkedHashMap<>(claims);
-        all.merge(property, claim, Consumer::andThen);
+        all.merge(property, claim, BiConsumer::andThen);
         return new Search<>(scenario, isFair, all, steps);
     }
 

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** Runs a {@link Search} for one property and one seed. All properties share its runs. */
@@ -91,7 +92,7 @@ final class SearchCheck<T, R> implements Consumer<Trial<T>> {
                 R run = make(one);
                 if (!search.isFair.test(run)) continue;
                 search.claims.forEach((key, claim) -> {
-                    if (found.containsKey(key) || failure(claim, run) == null) return;
+                    if (found.containsKey(key) || failure(claim, one, run) == null) return;
                     found.put(key, faults.script());
                 });
             } catch (Violation | LearnersFault stopped) {
@@ -106,7 +107,8 @@ final class SearchCheck<T, R> implements Consumer<Trial<T>> {
     }
 
     static Searcher searcher(Trial<?> trial, long steps) {
-        return new Searcher(trial.seed(), steps);
+        // One seed's share of the steps is too small for a long outage, so a few seeds get them all.
+        return new Searcher(trial.seed(), steps, trial.seed() % 5 == 0 ? steps * 9 / 10 : 0);
     }
 
     private R make(Trial<T> trial) {
@@ -119,16 +121,16 @@ final class SearchCheck<T, R> implements Consumer<Trial<T>> {
     private Error replay(Trial<T> trial) {
         try {
             R run = make(trial);
-            return search.isFair.test(run) ? failure(search.claims.get(property), run) : null;
+            return search.isFair.test(run) ? failure(search.claims.get(property), trial, run) : null;
         } catch (Violation | LearnersFault stopped) {
             if (stopped instanceof LearnersFault fault && fault.isHopeless()) throw fault;
             return stopped;
         }
     }
 
-    private Violation failure(Consumer<R> claim, R run) {
+    private Violation failure(BiConsumer<Trial<T>, R> claim, Trial<T> trial, R run) {
         try {
-            claim.accept(run);
+            claim.accept(trial, run);
             return null;
         } catch (Violation broken) {
             return broken;

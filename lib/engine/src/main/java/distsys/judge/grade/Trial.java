@@ -213,9 +213,9 @@ public final class Trial<T> {
         return this;
     }
 
-    /** After that run: when its last fault had ended. */
+    /** When that run's last fault ends. During the run, it is more than a century until that is known. */
     public Duration healed() {
-        return Duration.ofNanos(searched().source.script().healed());
+        return Duration.ofNanos(searched().source.healed());
     }
 
     /** After that run: the faults that the search added to it. */

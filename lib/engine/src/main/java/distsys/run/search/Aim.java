@@ -1,6 +1,7 @@
 package distsys.run.search;
 
 import distsys.model.Draws;
+import distsys.run.FaultModel;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import java.util.List;
@@ -10,6 +11,8 @@ final class Aim {
 
     private static final int NOBODY = -1;
 
+    /** By node. */
+    private final boolean[] isInNetwork, isInModel;
     /** The node of the event that the move has waited for, or else of the latest one. */
     private int actor = NOBODY;
     /** The latest message up to then. */
@@ -19,10 +22,32 @@ final class Aim {
     private int broadcaster = NOBODY;
     private Event lastSend;
 
-    /** @param messageType null unless it is a message within the model's network */
+    /** @throws IllegalArgumentException if the model names a node that is not there */
+    Aim(FaultModel model, int nodes) {
+        isInNetwork = marked(new boolean[nodes], model.network());
+        isInModel = marked(isInNetwork.clone(), model.mortal());
+    }
+
+    private static boolean[] marked(boolean[] marks, List<Integer> nodes) {
+        for (int node : nodes) {
+            if (node < 0 || node >= marks.length) {
+                throw new IllegalArgumentException("the fault model names node " + node
+                        + "; there are " + marks.length + ", numbered from 0");
+            }
+            marks[node] = true;
+        }
+        return marks;
+    }
+
+    boolean isInModel(int node) {
+        return isInModel[node];
+    }
+
+    /** @param messageType counts only if the event is of a message */
     void note(Event e, String messageType) {
         actor = e.node().index();
-        if (messageType == null) return;
+        if (!e.isMessage() || e.from().index() == e.to().index()) return;
+        if (!isInNetwork[e.from().index()] || !isInNetwork[e.to().index()]) return;
         sender = e.from().index();
         receiver = e.to().index();
         type = messageType;

@@ -6,9 +6,9 @@ import distsys.model.Keyed;
 import distsys.run.Fault;
 import distsys.run.FaultModel;
 import distsys.run.FaultModel.Cue;
-import distsys.run.FaultModel.Failure;
 import distsys.run.Settings;
 import distsys.run.search.OpenFaults.Open;
+import distsys.run.search.Style.Outage;
 import distsys.run.sim.Controls;
 import distsys.run.world.EventLog;
 import distsys.trace.Event;
@@ -19,40 +19,42 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The faults of one run, chosen as it goes. Each move waits for a signal, for some steps or for some
- * time. After the last, everything heals. Times are in nanoseconds.
+ * The faults of one run, chosen as it goes: one {@link Move} at each {@link Trigger}. After the
+ * last, everything heals. Times are in nanoseconds.
  */
 final class Chain implements FaultSource {
 
     private static final long NEVER = Long.MAX_VALUE;
     /** Long logs make every step slower, and seldom show more. */
     private static final int MOST_REQUESTS = 60;
+    /** If nothing is sent during this many moves, the program has finished. */
+    private static final int IDLE_MOVES = 4;
+
+    private enum Phase { MOVES, SKIPPING, AFTERMATH, HEALED }
 
     private final Searcher searcher;
     private final Keyed draws;
-    private final long seed, mostSteps;
-    private final boolean isLong;
-    private final Aim aim = new Aim();
+    private final long seed, longSteps;
     private final List<Long> requests = new ArrayList<>();
     private Controls run;
     private FaultModel model;
-    private Style style;
     private OpenFaults faults;
+    private Aim aim;
+    /** These are null until the nodes have started. */
+    private Style style;
     private Moves moves;
-    private int eventsRead, movesMade;
-    private long nextRequest = NEVER, healed = NEVER, stepsToHeal;
-    /** The next move is due after so many more of this signal, at this step or at this time. */
-    private int awaited = Signals.NONE, signalsLeft;
-    private long dueStep = NEVER, dueTime;
-    /** In a long run, the fault that stops all timers; otherwise null. */
-    private Open freeze;
+    private Trigger trigger;
+    private Phase phase = Phase.MOVES;
+    /** While time is skipped, the fault that stops all timers. */
+    private Open skip;
+    private int eventsRead, movesMade, idleMoves;
+    private long mostSteps, stepsToHeal, nextRequest = NEVER, healed = UNKNOWN;
 
-    /** @param mostSteps everything heals after so many steps, whatever is left to do */
-    Chain(Searcher searcher, Keyed draws, long mostSteps, boolean isLong) {
+    /** @param longSteps how many steps its simulated outage may take; 0 if it has none */
+    Chain(Searcher searcher, Keyed draws, long longSteps) {
         this.searcher = searcher;
         this.draws = draws;
-        this.mostSteps = mostSteps;
-        this.isLong = isLong;
+        this.longSteps = longSteps;
         seed = draws.nextLong() >>> 32;
     }
 
@@ -61,15 +63,16 @@ final class Chain implements FaultSource {
     }
 
     @Override public Settings applyTo(Settings own, FaultModel ofRun) {
-        return FaultScript.withRoom(own.withKeep(own.keep(), false), mostSteps).withSeed(seed)
-                .withStrict(false).withUntil(null);
+        Settings quick = own.withKeep(own.keep(), false).withStrict(false);
+        return FaultScript.withRoom(quick, longSteps + Tactic.SIEGE.mostSteps).withSeed(seed)
+                .withUntil(null);
     }
 
     @Override public void attach(Controls controls, FaultModel ofRun, Goal goal) {
-        if (run != null) throw new IllegalStateException("a search's scenario makes one run");
         run = controls;
         model = ofRun;
         faults = new OpenFaults(run);
+        aim = new Aim(model, run.nodes());
         run.deferText();
         run.endWhen(() -> isOver(goal));
     }
@@ -77,16 +80,18 @@ final class Chain implements FaultSource {
     private boolean isOver(Goal goal) {
         long now = run.simulation().now();
         if (style == null) begin();
-        if (healed == NEVER) advance(now);
-        return FaultScript.hasRecovered(run, healed, goal) || now - healed > model.recovery().toNanos();
+        if (phase != Phase.HEALED) advance(now);
+        return FaultScript.hasRecovered(run, healed, goal)
+                || now - healed > model.recovery().toNanos();
     }
 
     /** The nodes have started, so even the first run knows some of their timeouts. */
     private void begin() {
-        style = Style.draw(draws, model, searcher.timeScales | run.timeScales(), isLong);
+        style = Style.draw(draws, model, searcher.timeScales | run.timeScales(), longSteps > 0);
+        mostSteps = longSteps + style.tactic().mostSteps;
         moves = new Moves(draws, model, style, aim, faults);
         if (style.load() > 0) planRequest(0);
-        if (draws.chance(Tune.of("warm", 0.3))) awaitTime(0, 2 * style.scale()); else awaitMove(0);
+        await(Trigger.draw(draws, style, searcher.signals, 0, 0));
     }
 
     private void advance(long now) {
@@ -99,141 +104,86 @@ final class Chain implements FaultSource {
             planRequest(now);
         }
         faults.endThoseDue(now, movesMade);
-        while (healed == NEVER && isDue(now)) {
-            if (movesMade > style.length() || run.steps() >= mostSteps) heal();
-            else move(now);
+        if (run.steps() >= mostSteps) heal();
+        while (phase != Phase.HEALED && trigger.isDue(now, run.steps())) {
+            if (phase == Phase.AFTERMATH) heal();
+            else if (phase == Phase.SKIPPING) skipTime(now);
+            else if (movesMade < style.length() && ++idleMoves <= IDLE_MOVES) move(now);
+            else beginAftermath(now);
         }
     }
 
-    private boolean isDue(long now) {
-        return awaited != Signals.NONE && signalsLeft <= 0 || now >= dueTime
-                || run.steps() >= Math.min(dueStep, mostSteps);
-    }
-
     private void read(Event e, Object value) {
+        if (e.node() == null || !aim.isInModel(e.node().index())) return;
         Kind kind = e.kind();
-        if (kind == Kind.CRASH) restartSoon(e);
-        if (e.node() == null || !isInModel(e.node().index())) return;
+        if (kind == Kind.CRASH) moves.crashed(e);
+        if (kind == Kind.DROP || kind == Kind.SEND) faults.count(e, run.typeOf(value));
+        if (kind == Kind.SEND) idleMoves = 0;
         String name = switch (kind) {
             case SEND, DELIVER, FIRE -> run.typeOf(value);
             case LOG -> Signals.firstWord(((LogLine) value).text());
             case SYNC, RESTART -> "";
-            case DROP -> countLoss(e, value);
             default -> null;
         };
         if (name == null) return;
         int signal = searcher.signals.of(kind, name);
-        if (awaited != Signals.NONE && signalsLeft <= 0) return;    // the aim stays on that event
-        boolean isOnLink = e.isMessage() && !e.from().equals(e.to())
-                && model.network().contains(e.from().index())
-                && model.network().contains(e.to().index());
-        aim.note(e, isOnLink ? name : null);
-        if (signal == awaited) signalsLeft--;
+        if (trigger.hasSeenItsSignal()) return;             // the aim stays on that event
+        aim.note(e, name);
+        trigger.notice(signal);
     }
 
-    private boolean isInModel(int node) {
-        return model.network().contains(node) || model.mortal().contains(node);
-    }
-
-    /** A loss is no signal, so this returns null. */
-    private String countLoss(Event loss, Object message) {
-        for (Open one : faults.open()) {
-            if (one.fault instanceof Fault.Drop drop && drop.from().contains(loss.from().index())
-                    && drop.to().contains(loss.to().index())
-                    && (drop.type() == null || drop.type().equals(run.typeOf(message)))) {
-                one.messages--;
-            }
-        }
-        return null;
-    }
-
-    /** What a crash inside a handler has left half done is soon repaired, unless the node is back. */
-    private void restartSoon(Event crash) {
-        for (Open one : faults.open()) {
-            if (one.fault instanceof Fault.CrashInside inside && inside.node() == crash.node().index()
-                    && draws.chance(Tune.of("soon", 0.7))) {
-                endAfter(one, crash.time(), logScale(draws, style.scale() / 300.0, style.scale() / 10.0));
-            }
-        }
+    private void await(Trigger next) {
+        trigger = next;
+        if (next.time > run.simulation().now()) run.wakeAt(next.time);
     }
 
     private void move(long now) {
         movesMade++;
-        if (movesMade > style.length()) {
-            awaitHealing(now);
-            return;
-        }
         Move move = draws.pick(style.moves());
         if (move == Move.REQUESTS) {
-            for (long i = logScale(draws, 1, Tune.of("burst", 10)); i > 0; i--) request();
+            for (long i = logScale(draws, 1, 13); i > 0; i--) request();
         } else {
-            Open fault = moves.make(move);
-            if (fault != null && move == Move.SPLIT && !style.isLong() && draws.chance(Tune.of("keepSplit", 0.6))) endAfter(fault, now, style.longest());
-            else if (fault != null) chooseEnd(fault, now);
+            chooseEnd(moves.make(move), move, now);
         }
-        awaitMove(now);
+        await(Trigger.draw(draws, style, searcher.signals, now, run.steps()));
     }
 
-    private void chooseEnd(Open fault, long now) {
-        boolean isOutage = style.isLong() && (movesMade == style.length() || draws.chance(0.5));
-        if (isOutage) {
-            endAfter(fault, now, style.longest());
-        } else if (draws.chance(Tune.of("byMoves", 0.5))) {
-            fault.endsAtMove = movesMade + (int) logScale(draws, 1, Tune.of("lastsMoves", 9));
-            endAfter(fault, now, style.longest());
-        } else {
-            endAfter(fault, now, style.duration(draws));
+    private void chooseEnd(List<Open> begun, Move move, long now) {
+        if (begun.isEmpty()) return;
+        boolean stays = style.outage() == Outage.NONE ? move == Move.SPLIT && draws.chance(0.85)
+                : movesMade == style.length() || draws.chance(0.5);
+        boolean isByMoves = !stays && draws.chance(style.tactic().endedByMoves);
+        int lastMove = isByMoves ? movesMade + (int) logScale(draws, 1, 9) : Integer.MAX_VALUE;
+        long end = now + (stays || isByMoves ? style.longest() : style.duration(draws));
+        for (Open fault : begun) {
+            fault.endsAtMove = lastMove;
+            faults.endBy(fault, end);
         }
-    }
-
-    private void endAfter(Open fault, long now, long duration) {
-        fault.endsAt = Math.min(fault.endsAt, now + duration);
-        run.wakeAt(Math.max(fault.endsAt, run.simulation().now() + 1));
-    }
-
-    private void awaitMove(long now) {
-        long scale = style.scale(), patience = (long) (Tune.of("patience", 2) * scale);
-        awaited = Signals.NONE;
-        dueStep = NEVER;
-        if (draws.chance(Tune.of("atOnce", 0.15))) {
-            patience = 0;
-        } else if (searcher.signals.count() > 0 && draws.chance(style.aimed())) {
-            awaited = draws.chance(Tune.of("rare", 0.3)) ? searcher.signals.rare(draws) : draws.nextInt(searcher.signals.count());
-            if (draws.chance(Tune.of("logs", 0.2))) awaited = searcher.signals.ofLog(draws, awaited);
-            signalsLeft = (int) logScale(draws, 1, 1 + Tune.of("count", 2));
-        } else if (draws.chance(Tune.of("bySteps", 0.5))) {
-            dueStep = run.steps() + logScale(draws, 1, Tune.of("stepWait", 30));
-        } else {
-            patience = logScale(draws, scale / Tune.of("waitLo", 20.0), patience);
-        }
-        awaitTime(now, patience);
-    }
-
-    private void awaitTime(long now, long wait) {
-        dueTime = now + wait;
-        if (wait > 0) run.wakeAt(dueTime);
     }
 
     /** The last faults need time to do their harm. */
-    private void awaitHealing(long now) {
-        awaited = Signals.NONE;
-        dueStep = NEVER;
-        if (!style.isLong()) {
-            awaitTime(now, faults.open().isEmpty() ? 0 : style.duration(draws));
-            return;
+    private void beginAftermath(long now) {
+        phase = Phase.AFTERMATH;
+        long wait = faults.open().isEmpty() ? 0
+                : style.outage() == Outage.SIMULATED ? style.outage(draws) : style.duration(draws);
+        if (style.outage() == Outage.SKIPPED && wait > 0) {
+            phase = Phase.SKIPPING;
+            wait += 4 * style.scale();                      // the program notices the outage first
         }
-        // Hours of heartbeats take millions of steps. Without timers, they take none.
-        boolean mayFreeze = model.failures().contains(Failure.PAUSE) && freeze == null;
-        if (mayFreeze && draws.chance(0.5)) {
+        await(Trigger.at(now + wait));
+    }
+
+    /** Begins to skip time, or ends it. The faults then go on for a while, with timers. */
+    private void skipTime(long now) {
+        if (skip == null) {
             List<Integer> all = IntStream.range(0, run.nodes()).boxed().toList();
-            freeze = faults.begin((at, until) -> new Fault.LateTimers(at, until, all));
-            awaitTime(now, style.outage(draws));
-            movesMade--;                                // then the faults go on, with timers
-        } else if (freeze != null) {
-            faults.end(freeze);
-            awaitTime(now, Math.min(style.longest(), 8 * style.scale()));
+            skip = faults.begin((at, until) -> new Fault.LateTimers(at, until, all));
+            nextRequest = NEVER;
+            await(Trigger.at(now + (long) (0.9 * style.outage(draws))));
         } else {
-            awaitTime(now, style.outage(draws));
+            faults.end(skip);
+            phase = Phase.AFTERMATH;
+            await(Trigger.at(now + 6 * style.scale()));
         }
     }
 
@@ -250,6 +200,7 @@ final class Chain implements FaultSource {
     }
 
     private void heal() {
+        phase = Phase.HEALED;
         faults.endAll();
         healed = faults.healed();
         stepsToHeal = run.steps();
@@ -257,15 +208,18 @@ final class Chain implements FaultSource {
         run.wakeAt(healed + model.recovery().toNanos() + 1);
     }
 
-    /** How many steps the run has taken, and the time scales that it has shown. */
+    @Override public long healed() {
+        return healed;
+    }
+
+    /** Null until it is attached. */
     Controls run() {
         return run;
     }
 
     /** If a handler has ended the run, the faults end there. */
     @Override public FaultScript script() {
-        if (run == null) throw new IllegalStateException("a search's scenario has made no run");
-        if (healed == NEVER) heal();
+        if (phase != Phase.HEALED) heal();
         return new FaultScript(seed, faults.plan(), requests, healed, stepsToHeal);
     }
 }

@@ -7,6 +7,9 @@ import distsys.run.sim.Controls;
 /** Gives one simulation its faults, and ends it once the system has recovered or run out of time. */
 public interface FaultSource {
 
+    /** More than a century, with room to add to it. */
+    long UNKNOWN = Long.MAX_VALUE / 2;
+
     /** Says whether the system has recovered. */
     @FunctionalInterface
     interface Goal {
@@ -26,6 +29,9 @@ public interface FaultSource {
 
     /** Call this before the run begins. */
     void attach(Controls run, FaultModel model, Goal goal);
+
+    /** When the last fault ends, in nanoseconds; {@link #UNKNOWN} until that is known. */
+    long healed();
 
     /** What has happened in the run, once that is over. */
     FaultScript script();

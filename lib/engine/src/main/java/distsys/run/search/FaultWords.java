@@ -37,8 +37,8 @@ public final class FaultWords {
             case Fault.CrashInside f -> "After " + at + ", " + ids.get(f.node())
                     + " crashed in the middle of a handler. It restarted at " + until;
             case Fault.Pause f -> span + ids.get(f.node()) + " was paused";
-            case Fault.LateTimers f -> span + (f.nodes().size() == ids.size() ? "all timers"
-                    : "the timers of " + names(f.nodes())) + " were late";
+            case Fault.LateTimers f -> span + (f.nodes().size() == ids.size() ? "no timer fired"
+                    : "the timers of " + names(f.nodes()) + " were late");
             default -> throw new IllegalArgumentException("not a fault of the search: " + fault);
         } + ".";
     }

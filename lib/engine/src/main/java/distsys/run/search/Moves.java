@@ -5,8 +5,10 @@ import static distsys.run.search.Style.logScale;
 import distsys.model.Draws;
 import distsys.run.Fault;
 import distsys.run.FaultModel;
+import distsys.run.FaultModel.Failure;
 import distsys.run.search.OpenFaults.Open;
 import distsys.run.search.OpenFaults.Shape;
+import distsys.trace.Event;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -20,7 +22,7 @@ final class Moves {
     private final Aim aim;
     private final OpenFaults faults;
     private final List<Integer> network;
-    private Open split;
+    private List<Open> split = List.of();
 
     Moves(Draws draws, FaultModel model, Style style, Aim aim, OpenFaults faults) {
         this.draws = draws;
@@ -31,70 +33,98 @@ final class Moves {
         network = model.network();
     }
 
-    /** Returns the fault whose end has yet to be chosen; null if there is none. */
-    Open make(Move move) {
-        switch (move) {
-            case ISOLATE, CUT -> {
-                List<Integer> one = List.of(aim.node(draws, network)), rest = without(network, one);
-                return cut(one, move == Move.CUT ? List.of(draws.pick(rest)) : rest);
+    /** Returns the faults whose common end has yet to be chosen. */
+    List<Open> make(Move move) {
+        List<Integer> mortal = model.mortal();
+        return switch (move) {
+            case ISOLATE -> isolate(aim.node(draws, network));
+            case CUT -> {
+                List<Integer> one = List.of(aim.node(draws, network));
+                yield separate(one, List.of(draws.pick(without(network, one))), draws.chance(0.4));
             }
-            case SPLIT -> {
-                return split();
+            case SPLIT -> split();
+            case DROP, HOLD, REPEAT -> List.of(intercept(move));
+            case CRASH -> crash(aim.node(draws, mortal));
+            case REBOOT -> {
+                var crashes = new ArrayList<Open>();
+                for (int node : draws.chance(0.3) ? mortal : List.of(aim.node(draws, mortal))) {
+                    crashes.addAll(crash(node));
+                }
+                crashes.forEach(faults::end);
+                yield List.of();
             }
-            case DROP, HOLD, REPEAT -> {
-                return intercept(move);
+            case CRASH_INSIDE -> crashInside((int) logScale(draws, 1, 8) - 1);
+            case CRASH_BEFORE_SYNC -> {
+                List<Open> crash = crashInside(OpenFaults.UNTIL_A_SYNC);
+                crash.forEach(faults::aimAtSync);
+                yield crash;
             }
-            case CRASH -> {
-                return crash(aim.node(draws, model.mortal()));
-            }
-            case CRASH_INSIDE -> {
-                return crashInside();
+            case PAUSE -> {
+                int node = aim.node(draws, mortal);
+                if (!faults.isTaken(node)) faults.pause(node, style.duration(draws));
+                yield List.of();
             }
             case STALL -> {
-                List<Integer> one = List.of(aim.node(draws, model.mortal()));
-                List<Integer> rest = without(model.mortal(), List.of(draws.pick(model.mortal())));
-                List<Integer> late = rest.isEmpty() || draws.chance(0.5) ? one : rest;
-                return faults.begin((at, until) -> new Fault.LateTimers(at, until, late));
+                List<Integer> rest = without(mortal, List.of(draws.pick(mortal)));
+                List<Integer> late = rest.isEmpty() || draws.chance(0.55)
+                        ? List.of(aim.node(draws, mortal)) : rest;
+                yield List.of(faults.begin((at, until) -> new Fault.LateTimers(at, until, late)));
             }
-            case REBOOT -> reboot();
-            case PAUSE -> {
-                int node = aim.node(draws, model.mortal());
-                if (!faults.isTaken(node)) faults.pause(node, style.duration(draws));
+            case HEAL -> {
+                faults.endAll();
+                yield List.of();
             }
-            case HEAL -> faults.endAll();
             case REQUESTS -> throw new IllegalArgumentException("requests are no fault");
-        }
-        return null;
+        };
     }
 
-    private Open cut(List<Integer> some, List<Integer> others) {
-        boolean isOneWay = draws.chance(Tune.of("oneWay", 0.4)), isInward = draws.chance(0.5);
-        return faults.begin((at, until) -> isInward ? new Fault.Cut(at, until, others, some, isOneWay)
-                : new Fault.Cut(at, until, some, others, isOneWay));
+    private List<Open> isolate(int node) {
+        return separate(List.of(node), without(network, List.of(node)), draws.chance(0.3));
     }
 
-    private Open split() {
-        if (split != null) faults.end(split);
+    /** Mostly takes a majority away from whoever leads, and leaves it just that. */
+    private List<Open> split() {
         var order = new ArrayList<>(draws.shuffled(network));
-        if (draws.chance(Tune.of("deposes", 0.5))) Collections.swap(order, 0, order.indexOf(aim.broadcaster(draws, network)));
+        if (draws.chance(style.tactic() == Tactic.SIEGE ? 0.95 : 0.3)) {
+            Collections.swap(order, 0, order.indexOf(aim.broadcaster(draws, network)));
+        }
         int most = network.size() / 2;
-        int count = draws.chance(Tune.of("bare", 0.6)) ? most : 1 + draws.nextInt(most);
-        List<Integer> side = order.subList(0, count), rest = without(network, side);
-        boolean isOneWay = draws.chance(Tune.of("splitOneWay", 0.15)), isInward = draws.chance(0.5);
-        if (isOneWay) { split = faults.begin((at, until) -> new Fault.Cut(at, until, isInward ? rest : side, isInward ? side : rest, true)); return split; }
-        split = faults.begin((at, until) -> new Fault.Cut(at, until, side, rest, false));
+        int count = draws.chance(0.6) ? most : 1 + draws.nextInt(most);
+        List<Open> previous = split;
+        split = separate(order.subList(0, count), order.subList(count, order.size()), false);
+        previous.forEach(faults::end);
         return split;
+    }
+
+    /** What is held instead of lost arrives when the sides meet again, as news from the past. */
+    private List<Open> separate(List<Integer> some, List<Integer> others, boolean isOneWay) {
+        boolean isInward = draws.chance(0.5);
+        List<Integer> from = isInward ? others : some, to = isInward ? some : others;
+        boolean holds = holds(), holdsReplies = holds();
+        if (isOneWay) return List.of(block(from, to, holds));
+        if (holds || holdsReplies) return List.of(block(from, to, holds), block(to, from, holdsReplies));
+        return List.of(faults.begin((at, until) -> new Fault.Cut(at, until, some, others, false)));
+    }
+
+    private boolean holds() {
+        return !model.failures().contains(Failure.LOSS)
+                || model.failures().contains(Failure.DELAY) && draws.chance(style.holds());
+    }
+
+    private Open block(List<Integer> from, List<Integer> to, boolean holds) {
+        return faults.begin((at, until) -> holds ? new Fault.Hold(at, until, from, to, null)
+                : new Fault.Cut(at, until, from, to, true));
     }
 
     /** Mostly the latest message and those like it. */
     private Open intercept(Move move) {
-        boolean isAimed = aim.hasMessage() && draws.chance(Tune.of("aimMsg", 0.8));
+        boolean isAimed = aim.hasMessage() && draws.chance(0.9);
         int sender = isAimed ? aim.sender() : draws.pick(network);
         int receiver = isAimed ? aim.receiver() : draws.pick(without(network, List.of(sender)));
         int reach = draws.nextInt(5);
         List<Integer> from = reach == 0 ? without(network, List.of(receiver)) : List.of(sender);
         List<Integer> to = reach == 1 ? without(network, List.of(sender)) : List.of(receiver);
-        String type = isAimed && draws.chance(Tune.of("typed", 0.7)) ? aim.type() : null;
+        String type = isAimed && draws.chance(0.85) ? aim.type() : null;
         Shape shape = switch (move) {
             case DROP -> (at, until) -> new Fault.Drop(at, until, from, to, type);
             case HOLD -> (at, until) -> new Fault.Hold(at, until, from, to, type);
@@ -105,26 +135,26 @@ final class Moves {
         return fault;
     }
 
-    private Open crash(int node) {
-        if (faults.isTaken(node)) return null;
-        return faults.begin((at, until) -> new Fault.Crash(at, until, node));
+    private List<Open> crash(int node) {
+        if (faults.isTaken(node)) return List.of();
+        return List.of(faults.begin((at, until) -> new Fault.Crash(at, until, node)));
     }
 
-    private void reboot() {
-        List<Integer> mortal = model.mortal();
-        var crashes = new ArrayList<Open>();
-        for (int node : draws.chance(Tune.of("all", 0.2)) ? mortal : List.of(aim.node(draws, mortal))) {
-            crashes.add(crash(node));
+    /** What a crash inside a handler leaves half done is soon repaired, unless the node is back. */
+    void crashed(Event crash) {
+        for (Open one : faults.open()) {
+            boolean isIts = one.fault instanceof Fault.CrashInside f && f.node() == crash.node().index();
+            if (!isIts || !draws.chance(0.65)) continue;
+            long downFor = logScale(draws, style.scale() / 300.0, style.scale() / 10.0);
+            faults.endBy(one, crash.time() + downFor);
         }
-        crashes.forEach(faults::end);
     }
 
-    private Open crashInside() {
-        boolean isReceiver = model.mortal().contains(aim.receiver()) && draws.chance(0.5);
+    private List<Open> crashInside(int effects) {
+        boolean isReceiver = model.mortal().contains(aim.receiver()) && draws.chance(0.4);
         int node = isReceiver ? aim.receiver() : aim.node(draws, model.mortal());
-        int effects = (int) logScale(draws, 1, Tune.of("effects", 6)) - 1;
-        if (faults.isTaken(node)) return null;
-        return faults.begin((at, until) -> new Fault.CrashInside(at, until, node, effects));
+        if (faults.isTaken(node)) return List.of();
+        return List.of(faults.begin((at, until) -> new Fault.CrashInside(at, until, node, effects)));
     }
 
     private static List<Integer> without(List<Integer> nodes, List<Integer> some) {

@@ -2,6 +2,8 @@ package distsys.run.search;
 
 import distsys.run.Fault;
 import distsys.run.sim.Controls;
+import distsys.trace.Event;
+import distsys.trace.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,8 +12,12 @@ import java.util.function.BiFunction;
 /** The faults of a {@link Chain}, which begin before their ends are known. Times are in ns. */
 final class OpenFaults {
 
+    /** The number of effects for a crash inside a handler that waits for {@link #aimAtSync}. */
+    static final int UNTIL_A_SYNC = 1_000_000;
     /** Between two actions, so that a {@link FaultScript} has them in the same order. */
     private static final long GAP = 100;
+    /** More would flood a right program when they arrive, and use up the steps of its recovery. */
+    private static final int MOST_HELD = 100;
     /** Only a crash draws anything, so the other faults need no place in the plan. */
     private static final int NO_PLACE = 1 << 20;
 
@@ -21,12 +27,12 @@ final class OpenFaults {
     /** A fault, which ends at the first of three limits. */
     static final class Open {
         final Fault fault;
-        long endsAt = Long.MAX_VALUE;
         int endsAtMove = Integer.MAX_VALUE;
         /** How many more messages it intercepts. */
         int messages = Integer.MAX_VALUE;
-        private final Shape shape;
         private final int position;
+        private Shape shape;
+        private long endsAt = Long.MAX_VALUE;
         private Duration until;
 
         private Open(Shape shape, Fault fault, int position) {
@@ -54,10 +60,51 @@ final class OpenFaults {
     Open begin(Shape shape) {
         Fault fault = shape.apply(Duration.ofNanos(nextInstant()), null);
         var one = new Open(shape, fault, isCrash(fault) ? crashes++ : NO_PLACE);
+        if (fault instanceof Fault.Hold) one.messages = MOST_HELD;
         run.begin(fault, one.position);
         all.add(one);
         open.add(one);
         return one;
+    }
+
+    /** The crash comes instead of the node's next sync that follows one of its effects. */
+    void aimAtSync(Open crash) {
+        int node = crash.fault.nodes().getFirst();
+        run.crashBeforeSync(node, () -> {
+            long now = run.simulation().now();
+            int effects = effectsAt(node, now);
+            if (effects == 0 || crash.until != null || now <= crash.fault.at().toNanos()) return false;
+            crash.shape = (_, end) -> new Fault.CrashInside(Duration.ofNanos(now - 1), end, node, effects);
+            return true;
+        });
+    }
+
+    private int effectsAt(int node, long time) {
+        int effects = 0;
+        for (Event e : run.log().outline().reversed()) {
+            if (e.time() < time) break;
+            if ((e.kind() == Kind.SEND || e.kind() == Kind.SYNC) && e.node().index() == node) effects++;
+        }
+        return effects;
+    }
+
+    /** Counts a send against the faults that will hold it, or a loss against those that drop it. */
+    void count(Event e, String type) {
+        for (Open one : open) {
+            boolean counts = e.kind() == Kind.SEND ? one.fault instanceof Fault.Hold
+                    : one.fault instanceof Fault.Drop;
+            if (counts && one.fault instanceof Fault.OnArrival some
+                    && some.from().contains(e.from().index()) && some.to().contains(e.to().index())
+                    && (some.type() == null || some.type().equals(type))) {
+                one.messages--;
+            }
+        }
+    }
+
+    /** It ends at this time at the latest. */
+    void endBy(Open one, long time) {
+        one.endsAt = Math.min(one.endsAt, time);
+        run.wakeAt(Math.max(one.endsAt, run.simulation().now() + 1));
     }
 
     /** A pause cannot be ended early. */

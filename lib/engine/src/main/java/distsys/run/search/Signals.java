@@ -1,8 +1,11 @@
 package distsys.run.search;
 
+import distsys.model.Draws;
 import distsys.trace.Kind;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -17,35 +20,27 @@ final class Signals {
     private static final int MOST = 64;
 
     private final Map<Kind, Map<String, Integer>> numbers = new EnumMap<>(Kind.class);
-    private final int[] occurrences = new int[MOST];
+    private final List<Integer> logLines = new ArrayList<>();
     private int count;
 
     /** {@link #NONE} if there are too many already. */
     int of(Kind kind, String name) {
         Map<String, Integer> ofKind = numbers.computeIfAbsent(kind, _ -> new HashMap<>());
         Integer known = ofKind.get(name);
-        if (known != null) {
-            occurrences[known]++;
-            return known;
-        }
+        if (known != null) return known;
         if (count == MOST) return NONE;
+        if (kind == Kind.LOG) logLines.add(count);
         ofKind.put(name, count);
         return count++;
     }
 
-    int ofLog(distsys.model.Draws draws, int otherwise) {
-        var all = numbers.getOrDefault(Kind.LOG, Map.of()).values().stream().sorted().toList();
-        return all.isEmpty() ? otherwise : draws.pick(all);
+    boolean isEmpty() {
+        return count == 0;
     }
 
-    /** The rarer of two. */
-    int rare(distsys.model.Draws draws) {
-        int one = draws.nextInt(count), other = draws.nextInt(count);
-        return occurrences[one] <= occurrences[other] ? one : other;
-    }
-
-    int count() {
-        return count;
+    /** @param prefersLogLines programs log their milestones, such as a won election */
+    int draw(Draws draws, boolean prefersLogLines) {
+        return prefersLogLines && !logLines.isEmpty() ? draws.pick(logLines) : draws.nextInt(count);
     }
 
     /** Up to the first character that is no letter. */

@@ -11,45 +11,63 @@ import java.util.stream.Stream;
  * What all moves of one run have in common. Runs that leave out some kinds of fault find bugs that
  * the others hide: Groce et al., "Swarm testing", ISSTA 2012. Times are in nanoseconds.
  *
+ * @param moves   each as often as its weight says
  * @param length  how many moves there are
  * @param scale   about as long as one of the program's timeouts
  * @param longest the longest that a fault may last
  * @param load    the mean time between two requests; 0 if they come only in bursts
- * @param aimed   the share of the moves that wait for a signal
- * @param isLong  whether its last fault lasts many timeouts
+ * @param holds   the chance that a blocked link holds its messages rather than losing them
  */
-record Style(List<Move> moves, int length, long scale, long longest, long load, double aimed,
-             boolean isLong) {
+record Style(Tactic tactic, Outage outage, List<Move> moves, int length, long scale, long longest,
+             long load, double holds) {
+
+    /** Whether the chain's last faults last for up to hours. */
+    enum Outage {
+        NONE,
+        /** Hours of heartbeats take millions of steps, so no timer fires meanwhile. */
+        SKIPPED,
+        /** For as long as the run's steps last. It finds limits on the number of retries. */
+        SIMULATED
+    }
 
     private static final long MILLISECOND = 1_000_000;
 
     /** @param timeScales the delays of the program's timers, as powers of two */
     static Style draw(Draws draws, FaultModel model, long timeScales, boolean isLong) {
-        List<Move> allowed = Stream.of(Move.values()).filter(m -> m.isAllowedBy(model)).toList();
-        var moves = new ArrayList<Move>();
-        boolean leavesOut = draws.chance(Tune.of("swarm", 0.6));
-        for (Move move : allowed) {
-            boolean isKept = !leavesOut || move == Move.REQUESTS || move == Move.SPLIT && draws.chance(Tune.of("alwaysSplit", 0.5)) || draws.chance(Tune.of("kept", 0.5));
-            if (isKept) moves.addAll(Collections.nCopies((int) Math.round(Tune.of("w" + move, move == Move.SPLIT || move == Move.REQUESTS ? 8 : 4)), move));
-        }
-        if (isLong) moves.removeIf(move -> !move.isFault());
-        long scale = scale(draws, model, timeScales);
-        boolean hasLoad = model.client() >= 0 && draws.chance(Tune.of("load", 0.6));
-        return new Style(moves.stream().anyMatch(Move::isFault) ? moves : allowed,
-                (int) (isLong ? logScale(draws, 1, 5) : logScale(draws, Tune.of("minLen", 3), Tune.of("maxLen", 30))), scale,
-                model.longest().toNanos(), hasLoad ? logScale(draws, scale / Tune.of("loadLo", 10.0), scale) : 0,
-                draws.chance(Tune.of("plain", 0.25)) ? 0 : Tune.of("aimed", 0.7), isLong);
+        Outage outage = isLong ? Outage.SIMULATED : draws.chance(0.08) ? Outage.SKIPPED : Outage.NONE;
+        boolean isSiege = outage == Outage.NONE && draws.chance(0.6);
+        Tactic tactic = isSiege ? Tactic.SIEGE : Tactic.SKIRMISH;
+        long scale = scale(draws, model, timeScales, isSiege ? 0.9 : 0.5);
+        long length = outage == Outage.NONE ? logScale(draws, tactic.fewestMoves, tactic.mostMoves)
+                : logScale(draws, 1, 6);
+        boolean hasLoad = model.client() >= 0 && draws.chance(isSiege ? 0.9 : 0.5);
+        return new Style(tactic, outage, moves(draws, model, tactic), (int) length, scale,
+                model.longest().toNanos(), hasLoad ? logScale(draws, scale / 5.0, scale) : 0,
+                outage == Outage.SIMULATED ? 0 : draws.chance(0.7) ? 0.85 : 0.15);
     }
 
-    /** Mostly the longest timeout that can matter to a recovery. */
-    private static long scale(Draws draws, FaultModel model, long timeScales) {
+    private static List<Move> moves(Draws draws, FaultModel model, Tactic tactic) {
+        List<Move> all = Stream.of(Move.values()).filter(move -> move.isAllowedBy(model)).toList();
+        boolean leavesOut = draws.chance(tactic == Tactic.SIEGE ? 0.25 : 0.6);
+        List<Move> some = all.stream().filter(_ -> !leavesOut || draws.chance(0.6)).toList();
+        var moves = new ArrayList<Move>();
+        for (Move move : some.stream().anyMatch(Move::isFault) ? some : all) {
+            moves.addAll(Collections.nCopies(move.weight(tactic), move));
+        }
+        return moves;
+    }
+
+    /** @param longest the chance of the longest timeout that can matter to a recovery */
+    private static long scale(Draws draws, FaultModel model, long timeScales, double longest) {
         var scales = new ArrayList<Long>();
         for (long rest = timeScales; rest != 0; rest &= rest - 1) {
             long scale = Long.lowestOneBit(rest);
             if (scale >= MILLISECOND && 4 * scale <= model.recovery().toNanos()) scales.add(scale);
         }
-        if (scales.isEmpty()) return 20 * MILLISECOND;
-        return draws.chance(Tune.of("longestScale", 0.7)) ? scales.getLast() : draws.pick(scales);
+        if (scales.isEmpty()) scales.add(20 * MILLISECOND);
+        if (!draws.chance(longest)) return draws.pick(scales);
+        if (model.timeout() != null) return model.timeout().toNanos();
+        return scales.getLast() * (draws.chance(0.8) ? 1 : 8);      // a timeout may be many ticks
     }
 
     /** From {@code least} on and below {@code most}; each doubling is equally likely. */
@@ -59,11 +77,12 @@ record Style(List<Move> moves, int length, long scale, long longest, long load, 
 
     /** How long an ordinary fault lasts. */
     long duration(Draws draws) {
-        return Math.min(longest, logScale(draws, scale / Tune.of("durLo", 10.0), scale * Tune.of("durHi", 6.0)));
+        double most = tactic == Tactic.SIEGE ? 4 : 12;
+        return Math.min(longest, logScale(draws, scale / 5.0, scale * most));
     }
 
-    /** How long the last fault of a long run lasts. */
+    /** How long an outage lasts. */
     long outage(Draws draws) {
-        return draws.chance(0.3) ? longest : Math.min(longest, logScale(draws, scale * 8.0, longest));
+        return draws.chance(0.4) ? longest : Math.min(longest, logScale(draws, scale * 8.0, longest));
     }
 }

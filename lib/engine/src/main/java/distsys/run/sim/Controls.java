@@ -85,6 +85,11 @@ public record Controls(Simulation<?> simulation) {
         simulation.end(fault, position, time);
     }
 
+    /** While a crash inside a handler awaits this node, it comes at the first sync where this is true. */
+    public void crashBeforeSync(int node, BooleanSupplier isNow) {
+        simulation.node(node).crashBeforeSync(isNow);
+    }
+
     /** At this time, a timer with this immutable value fires at this node, unless it is down. */
     public void cue(int node, long time, Object value) {
         simulation.cue(node, time, value);

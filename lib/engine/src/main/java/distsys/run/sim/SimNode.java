@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -38,6 +39,8 @@ final class SimNode implements Context, Host {
         /** How many more sends and syncs it completes before it crashes, or {@link Host#NEVER}; whether it has crashed so. */
         int effects = NEVER;
         boolean crashedInside;
+        /** Null unless a search decides at which sync it crashes. */
+        BooleanSupplier crashesAtSync;
         /** What a liar that replays says again. */
         Object said;
     }
@@ -126,7 +129,16 @@ final class SimNode implements Context, Host {
 
     private void beforeSync() {
         if (!admits("disk()")) forget();
-        else if (hasTrouble()) simulation.effect(this, () -> Halt.BEFORE_SYNC);
+        else if (hasTrouble()) maybeCrashBeforeSync();
+    }
+
+    private void maybeCrashBeforeSync() {
+        if (trouble.effects != NEVER && trouble.crashesAtSync != null && trouble.crashesAtSync.getAsBoolean()) trouble.effects = 0;
+        simulation.effect(this, () -> Halt.BEFORE_SYNC);
+    }
+
+    void crashBeforeSync(BooleanSupplier isNow) {
+        trouble().crashesAtSync = isNow;
     }
 
     private void afterSync() {

@@ -1,6 +1,11 @@
 package distsys.exercise.replica;
 
+import distsys.judge.grade.Trial;
 import distsys.model.Draws;
+import distsys.model.Node;
+import distsys.run.Distribution;
+import distsys.run.Fault;
+import distsys.run.Settings;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import java.time.Duration;
@@ -13,11 +18,13 @@ import java.util.function.IntConsumer;
  *
  * <p>Faults at random times mostly hit an idle cluster. Raft's bugs need several leaders in a row that each leave something half done, so
  * this waits for an election to end, gives the winner notes and some of the servers to reach, and strikes a few messages later. The
- * probabilities were chosen by how many of the lab's mutants they expose per event.
+ * probabilities were chosen by how many of the lab's mutants they expose per event. It shares no blind spot with the fault search, so it
+ * can tell whether a mutant that passes the checks is unsafe.
  */
-public final class Nemesis extends Adversary {
+final class Nemesis extends Adversary {
 
     private static final int NO_LEADER = -1;
+    private static final Distribution UNEVEN = Distribution.uniform(Duration.ofMillis(1), Duration.ofMillis(30));
 
     private final boolean restarts;
     private final IntConsumer ask;
@@ -31,15 +38,22 @@ public final class Nemesis extends Adversary {
      * @param restarts whether servers may crash
      * @param ask      sends a new note to this server
      */
-    public Nemesis(Draws draws, int size, int elections, boolean restarts, IntConsumer ask) {
+    Nemesis(Draws draws, int size, int elections, boolean restarts, IntConsumer ask) {
         super(draws, size);
         this.restarts = restarts;
         this.ask = ask;
         electionsLeft = elections;
     }
 
+    /** A run of about 2,000 events, with enough elections for figure 8. */
+    static Seen storm(Storms part, Trial<Node<?>> trial, Draws draws) {
+        Settings settings = Storms.settings(trial, draws);
+        if (draws.chance(0.3)) settings = settings.withDuplication(0.2).withLoss(0.05).withLatency(UNEVEN);
+        return part.run(trial, settings, ask -> new Nemesis(draws, trial.size(), 8, part.restarts, ask));
+    }
+
     @Override void begin() {
-        if (draws.chance(0.5)) disrupt.hurry(draws.nextInt(size));
+        if (draws.chance(0.5)) hurry(draws.nextInt(size));
         election();
     }
 
@@ -122,7 +136,7 @@ public final class Nemesis extends Adversary {
 
     private void mischief() {
         if (draws.chance(0.15)) disrupt.replay(disrupt.all(), draws.nextInt(size), 6, Duration.ofMillis(30));
-        if (leader != NO_LEADER && draws.chance(0.25)) disrupt.delay(leader);
+        if (leader != NO_LEADER && draws.chance(0.25)) delay(leader);
         if (!restarts || !draws.chance(0.35)) return;
         List<Integer> victims = switch (draws.nextInt(4)) {
             case 0 -> disrupt.all();
@@ -131,6 +145,20 @@ public final class Nemesis extends Adversary {
             default -> List.of(draws.nextInt(size));
         };
         disrupt.reboot(victims, draws.chance(0.3));
+    }
+
+    /** Holds back what is sent between this server and some others in the next moments, briefly or for several terms. */
+    private void delay(int server) {
+        Duration now = Duration.ofNanos(simulation.now());
+        List<Integer> one = List.of(server), some = draws.shuffled(disrupt.allBut(one)).subList(0, 1 + draws.nextInt(size - 1));
+        Duration until = now.plusMillis(10 + draws.nextInt(50));
+        Duration by = Duration.ofMillis(draws.chance(0.5) ? 20 + draws.nextInt(80) : 200 + draws.nextInt(700));
+        simulation.inject(draws.chance(0.5) ? new Fault.Lag(now, until, one, some, by) : new Fault.Lag(now, until, some, one, by));
+    }
+
+    /** Doubles the speed of one server's clock, so that it wins elections more often than the others. */
+    private void hurry(int server) {
+        simulation.inject(new Fault.ClockDrift(Duration.ofNanos(simulation.now()), server, 1));
     }
 
     /** A new note makes every server commit what came before it, and so brings to light any logs that differ. */

@@ -1,0 +1,54 @@
+package distsys.run.search;
+
+import static distsys.run.search.Style.logScale;
+
+import distsys.model.Draws;
+
+/** When the next move is due: at a signal, at a step or at a time, whichever comes first. */
+final class Trigger {
+
+    private static final long NEVER = Long.MAX_VALUE;
+
+    /** In nanoseconds. */
+    final long time;
+    private final long step;
+    private final int signal;
+    private int signalsLeft;
+
+    private Trigger(long time, long step, int signal, int count) {
+        this.time = time;
+        this.step = step;
+        this.signal = signal;
+        signalsLeft = count;
+    }
+
+    static Trigger at(long time) {
+        return new Trigger(time, NEVER, Signals.NONE, 1);
+    }
+
+    static Trigger draw(Draws draws, Style style, Signals signals, long now, long steps) {
+        Tactic tactic = style.tactic();
+        long patience = tactic == Tactic.SIEGE ? style.scale() : 2 * style.scale();
+        if (draws.chance(0.12)) return at(now);
+        if (!signals.isEmpty() && draws.chance(tactic.aimed)) {
+            int signal = signals.draw(draws, draws.chance(tactic.atLogLines));
+            int count = tactic == Tactic.SIEGE ? 1 : (int) logScale(draws, 1, 4);
+            return new Trigger(now + patience, NEVER, signal, count);
+        }
+        if (draws.chance(0.25)) return at(now + logScale(draws, style.scale() / 20.0, patience));
+        long step = steps + logScale(draws, 1, tactic.stepsBetween);
+        return new Trigger(now + patience, step, Signals.NONE, 1);
+    }
+
+    void notice(int happened) {
+        if (happened == signal && signal != Signals.NONE) signalsLeft--;
+    }
+
+    boolean hasSeenItsSignal() {
+        return signalsLeft <= 0;
+    }
+
+    boolean isDue(long now, long steps) {
+        return hasSeenItsSignal() || now >= time || steps >= step;
+    }
+}
