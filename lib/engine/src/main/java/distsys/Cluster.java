@@ -553,7 +553,7 @@ public final class Cluster<N extends Node<?>> {
 
     /** One run of a search, which has {@code steps} for its recovery. */
     Outcome<N> underFaults(FaultSource faults, FaultModel model, long steps, Predicate<List<N>> isMet) {
-        Settings own = seed(faults.seed()).planned().withEvents(steps).withKeep(Settings.KEEP, false).withStrict(false);
+        Settings own = seed(faults.runSeed()).planned().withEvents(steps).withKeep(Settings.KEEP, false).withStrict(false);
         var simulation = new Simulation<N>(faults.applyTo(own, model), ids(), factories, wanted);
         var controls = new Controls(simulation);
         controls.deferText();

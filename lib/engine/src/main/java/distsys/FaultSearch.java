@@ -86,14 +86,14 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
         if (!failed()) throw new IllegalStateException("no run has failed; ask failed() first");
         if (run == null) {
             Duration end = Duration.ofNanos(found.healed()).plus(model.recovery());
-            run = cluster.seed(found.seed()).faultsLast(found.faults()).until(end).run();
+            run = cluster.seed(found.runSeed()).faultsLast(found.faults()).until(end).run();
         }
         return run;
     }
 
     /** This search, or its failure as an exception. */
     public FaultSearch<N> orThrow() {
-        if (failed()) throw new Run.NodeFailure(found.seed(), failure(), run().cause());
+        if (failed()) throw new Run.NodeFailure(found.runSeed(), failure(), run().cause());
         return this;
     }
 
@@ -140,7 +140,7 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
             return "No failure in " + Plural.of(searcher.runs(), "run") + ": “" + goal
                     + "” came true after the faults of each. A search samples, and proves nothing.";
         }
-        return "Run " + Plural.number(searcher.runs()) + " failed (seed " + found.seed() + "). "
+        return "Run " + Plural.number(searcher.runs()) + " failed (seed " + found.runSeed() + "). "
                 + failure() + "\nTo look at it, call .run().view() on this search.";
     }
 

@@ -325,6 +325,7 @@ final class CheckedRun implements Experiment {
         Exercise exercise = answer.exercise;
         Method property = Grader.method(exercise, finding.key());
         var tap = new Tap(subject, place, changes);
+        tap.script = clues.script();
         try (Prints prints = Prints.leftOut()) {
             var trials = new Trials<>(exercise, property, subject, scope, new HashMap<>(), prints, finding.told());
             Judgement.call(exercise, property, trials.through(tap));

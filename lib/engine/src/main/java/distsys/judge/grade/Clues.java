@@ -1,5 +1,6 @@
 package distsys.judge.grade;
 
+import distsys.run.search.FaultScript;
 import distsys.see.text.Handlers;
 import distsys.see.view.Evidence.Overdue;
 import distsys.trace.Event;
@@ -20,21 +21,27 @@ import java.util.stream.Stream;
  * @param overdue null unless a deadline was missed
  * @param rest    the remaining events of the handler in which the violation's trace ends
  * @param due     by the number of the event that set it, when each timer fired that was still pending there, in nanoseconds
+ * @param script  null unless the fault search has found the run; it saves searching and shrinking again
  */
-record Clues(Map<Long, String> events, Map<Long, String> calls, Overdue overdue, List<Event> rest, Map<Long, Long> due) {
+record Clues(Map<Long, String> events, Map<Long, String> calls, Overdue overdue, List<Event> rest, Map<Long, Long> due,
+             FaultScript script) {
 
-    static final Clues NONE = new Clues(Map.of(), Map.of(), null, List.of(), Map.of());
+    static final Clues NONE = new Clues(Map.of(), Map.of(), null, List.of(), Map.of(), null);
 
     Clues withEvent(long event, String remark) {
-        return new Clues(with(events, event, remark), calls, overdue, rest, due);
+        return new Clues(with(events, event, remark), calls, overdue, rest, due, script);
     }
 
     Clues withCall(long call, String remark) {
-        return new Clues(events, with(calls, call, remark), overdue, rest, due);
+        return new Clues(events, with(calls, call, remark), overdue, rest, due, script);
     }
 
     Clues withOverdue(Overdue stretch) {
-        return new Clues(events, calls, stretch, rest, due);
+        return new Clues(events, calls, stretch, rest, due, script);
+    }
+
+    Clues withScript(FaultScript found) {
+        return new Clues(events, calls, overdue, rest, due, found);
     }
 
     /** Keeps what a story needs of the events that a violation cuts off. */
@@ -44,7 +51,7 @@ record Clues(Map<Long, String> events, Map<Long, String> calls, Overdue overdue,
         for (Event e : cutOff) {
             if (e.kind() == Kind.FIRE && e.cause() < cutOff.getFirst().seq() + remaining.size()) fired.put(e.cause(), e.time());
         }
-        return new Clues(events, calls, overdue, remaining, fired);
+        return new Clues(events, calls, overdue, remaining, fired, script);
     }
 
     /** The trace with its whole last step, which would otherwise seem to have sent nothing. */

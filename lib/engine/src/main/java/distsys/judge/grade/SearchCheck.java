@@ -24,8 +24,6 @@ final class SearchCheck<T, R> implements Consumer<Trial<T>> {
     private static final int LONGER = 3;
     /** Of the learner's code, for each step of the search: room for a scan of a long log. */
     private static final long CODE_PER_STEP = 2_000;
-    /** Of the search, for shrinking a failure. */
-    private static final long SHRINKING = 500_000;
     /** More faults than this are counted rather than told. */
     private static final int MOST_TOLD = 8;
     private static final Set<Kind> BEGINNINGS = Set.of(Kind.CRASH, Kind.CUT, Kind.PAUSE, Kind.FAULT);
@@ -56,7 +54,7 @@ final class SearchCheck<T, R> implements Consumer<Trial<T>> {
 
     /** The steps that the learner's code may take for it, on this many seeds. */
     long budget(int seeds) {
-        return CODE_PER_STEP * (steps * seeds + SHRINKING);
+        return CODE_PER_STEP * (steps * seeds + 2 * ScriptShrinker.BUDGET);
     }
 
     @Override public void accept(Trial<T> trial) {
@@ -65,19 +63,29 @@ final class SearchCheck<T, R> implements Consumer<Trial<T>> {
         // A failure counts only if ordinary faults repeat it.
         Error failure = replay(trial.within(found));
         if (failure == null) return;
+        trial.failsInSearch();
         if (trial.isShown()) {
             String id = Outcomes.idOf(failure);
-            found = ScriptShrinker.shrink(found, smaller -> {
-                Error again = replay(trial.within(smaller));
-                return again != null && Outcomes.idOf(again).equals(id);
-            });
-            Error shrunk = replay(trial.shownWithin(found));
+            found = ScriptShrinker.shrink(found, smaller -> isKind(id, replay(trial.within(smaller))));
+            failure = replay(trial.shownWithin(found));
             // A learner's field may be of a kind that cannot be shown.
-            failure = shrunk != null && Outcomes.idOf(shrunk).equals(id) || trial.isIllustrated()
-                    ? shrunk : replay(trial.within(found));
+            if (!isKind(id, failure) && !trial.isIllustrated()) failure = replay(trial.within(found));
         }
-        trial.failsInSearch();
-        if (failure != null) throw failure instanceof Violation v ? told(v, found) : failure;
+        report(failure, found);
+    }
+
+    /** Judges a run that has been found before, to which a learner may have added faults. */
+    void show(Trial<T> trial, FaultScript found) {
+        report(replay(trial.shownWithin(found)), found);
+    }
+
+    private static boolean isKind(String id, Error failure) {
+        return failure != null && Outcomes.idOf(failure).equals(id);
+    }
+
+    private static void report(Error failure, FaultScript found) {
+        if (failure instanceof Violation broken) throw told(broken, found).foundBy(found);
+        if (failure != null) throw failure;
     }
 
     /** By property, the first run that fails it. */
@@ -143,12 +151,12 @@ final class SearchCheck<T, R> implements Consumer<Trial<T>> {
         if (trace == null) return broken;
         List<Fault> faults = script.faults().stream()
                 .filter(fault -> fault.at().toNanos() <= trace.end()).toList();
-        if (faults.isEmpty()) return broken;
+        List<String> sentences = FaultWords.of(faults, trace.nodes());
+        if (sentences.isEmpty()) return broken;
         String count = "The check's fault search found this run, which has "
-                + Plural.of(faults.size(), "fault") + ".";
-        if (faults.size() > MOST_TOLD) return broken.adding(count);
-        Violation told = broken.adding(count + " "
-                + String.join(" ", FaultWords.of(faults, trace.nodes())));
+                + Plural.of(sentences.size(), "fault");
+        if (sentences.size() > MOST_TOLD) return broken.adding(count + ".");
+        Violation told = broken.adding(count + ":\n  " + String.join("\n  ", sentences));
         for (Event e : trace.events()) {
             boolean isNamed = broken.clues().events().containsKey(e.seq());
             if (BEGINNINGS.contains(e.kind()) && !e.type().equals("CrashInside") && !isNamed) {

@@ -2,6 +2,7 @@ package distsys.judge.grade;
 
 import distsys.run.Fault;
 import distsys.run.Settings;
+import distsys.run.search.FaultScript;
 import distsys.run.sim.Simulation;
 import distsys.see.Shown;
 import distsys.trace.Trace;
@@ -42,6 +43,8 @@ final class Tap {
     Trace shown;
     Supplier<Shown> illustration;
     Error fault;
+    /** The run of the fault search that the report shows; null if it shows another. */
+    FaultScript script;
 
     Tap(LocalSubject<?> subject, int place, List<Fault> changes) {
         this.subject = subject;

@@ -195,7 +195,8 @@ public final class Trials<T> {
         runs++;
         finished = true;
         boolean isOnce = only.seed() == 0 && once != null;
-        Consumer<Trial<T>> whole = searches() ? scripted.andThen(search) : scripted;
+        Consumer<Trial<T>> whole = tap != null && tap.script != null ? trial -> faultSearch.show(trial, tap.script)
+                : searches() ? scripted.andThen(search) : scripted;
         Error found = attempt(isOnce ? once : whole, coverage, isOnce && tap != null ? runOfOnce() : only, tap != null);
         outcomes.append(Outcomes.of(found, calls));
         if (tap != null) tap.judged(found);

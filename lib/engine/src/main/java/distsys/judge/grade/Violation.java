@@ -1,5 +1,6 @@
 package distsys.judge.grade;
 
+import distsys.run.search.FaultScript;
 import distsys.see.view.Evidence.Overdue;
 import distsys.trace.Event;
 import distsys.trace.Trace;
@@ -116,6 +117,10 @@ public final class Violation extends Error {
      */
     public Violation overdue(long from, long until, String missing) {
         return with(clues.withOverdue(new Overdue(from, until, missing)));
+    }
+
+    Violation foundBy(FaultScript script) {
+        return with(clues.withScript(script));
     }
 
     private Violation with(Clues more) {

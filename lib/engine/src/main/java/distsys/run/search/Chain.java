@@ -87,7 +87,8 @@ final class Chain implements FaultSource {
 
     /** The nodes have started, so even the first run knows some of their timeouts. */
     private void begin() {
-        style = Style.draw(draws, model, searcher.timeScales | run.timeScales(), longSteps > 0);
+        style = Style.draw(draws, model, searcher.timeScales | run.timeScales(), longSteps > 0,
+                searcher.isShortLived());
         mostSteps = longSteps + style.tactic().mostSteps;
         moves = new Moves(draws, model, style, aim, faults);
         if (style.load() > 0) planRequest(0);
@@ -212,6 +213,11 @@ final class Chain implements FaultSource {
         return healed;
     }
 
+    /** Whether the program finished before the chain did. */
+    boolean hasRunDry() {
+        return idleMoves > IDLE_MOVES;
+    }
+
     /** Null until it is attached. */
     Controls run() {
         return run;
@@ -220,6 +226,6 @@ final class Chain implements FaultSource {
     /** If a handler has ended the run, the faults end there. */
     @Override public FaultScript script() {
         if (phase != Phase.HEALED) heal();
-        return new FaultScript(seed, faults.plan(), requests, healed, stepsToHeal);
+        return new FaultScript(seed, seed, faults.plan(), requests, healed, stepsToHeal);
     }
 }

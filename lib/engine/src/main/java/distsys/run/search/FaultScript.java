@@ -11,14 +11,16 @@ import java.util.List;
 /**
  * A run of the search, with everything at fixed times, in nanoseconds.
  *
+ * @param seed     of the scenario
+ * @param runSeed  of the simulator, which only shrinking makes differ
  * @param faults   all of which end. The crashes come first: what a restarted node draws depends on
  *                 its crash's place in the plan, so that must not move when other faults are removed
  * @param requests when the client is cued
  * @param healed   when the recovery begins
  * @param steps    how many the run had taken by then
  */
-public record FaultScript(long seed, List<Fault> faults, List<Long> requests, long healed,
-                          long steps) implements FaultSource {
+public record FaultScript(long seed, long runSeed, List<Fault> faults, List<Long> requests,
+                          long healed, long steps) implements FaultSource {
 
     /** A step records its own event and what its handler does. */
     private static final int EVENTS_PER_STEP = 8;
@@ -29,7 +31,7 @@ public record FaultScript(long seed, List<Fault> faults, List<Long> requests, lo
     }
 
     @Override public Settings applyTo(Settings own, FaultModel model) {
-        return withRoom(own, steps).withSeed(seed).withMore(faults)
+        return withRoom(own, steps).withSeed(runSeed).withMore(faults)
                 .withUntil(Duration.ofNanos(healed).plus(model.recovery()));
     }
 

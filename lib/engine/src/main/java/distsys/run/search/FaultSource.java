@@ -21,8 +21,13 @@ public interface FaultSource {
         boolean isMet(boolean isHealed);
     }
 
-    /** Of the run. */
+    /** From which a check draws the run's nodes and workload. */
     long seed();
+
+    /** Of the simulator. */
+    default long runSeed() {
+        return seed();
+    }
 
     /** The run's settings. Their own limit of events is left for the recovery. */
     Settings applyTo(Settings own, FaultModel model);

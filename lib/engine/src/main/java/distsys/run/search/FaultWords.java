@@ -5,7 +5,6 @@ import distsys.run.Fault;
 import distsys.run.world.MessageTypes;
 import distsys.trace.Times;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 
 /** Tells the faults of a {@link FaultScript} in words. */
@@ -17,23 +16,26 @@ public final class FaultWords {
         this.ids = ids;
     }
 
-    /** A sentence for each fault, in the order in which they began. */
+    /** A sentence for each fault, in order. Those that happen together count as one. */
     public static List<String> of(List<Fault> faults, List<NodeId> ids) {
         var words = new FaultWords(ids);
-        return faults.stream().sorted(Comparator.comparing(Fault::at)).map(words::sentence).toList();
+        return Outages.of(faults).stream().map(words::sentence).toList();
     }
 
-    private String sentence(Fault fault) {
+    private String sentence(List<Fault> together) {
+        Fault fault = together.getFirst();
         String at = time(fault.at()), until = time(fault.until());
         String span = at.equals(until) ? "At " + at + ", " : "From " + at + " to " + until + ", ";
+        if (together.size() == 2 && Outages.senders(fault) != null) return span + partition(together);
         return switch (fault) {
             case Fault.Cut f -> span + names(f.from())
-                    + (f.oneWay() ? " could not send to " : " could not talk with ") + names(f.to());
+                    + (f.oneWay() ? " could not send to " : " could not talk to ") + names(f.to());
             case Fault.Drop f -> span + messages(f) + " were lost";
             case Fault.Hold f -> span + messages(f) + " were held back";
             case Fault.Repeat f -> "At " + until + ", " + messages(f) + " since " + at + " arrived again";
-            case Fault.Crash f -> span + ids.get(f.node())
-                    + (at.equals(until) ? " crashed and restarted" : " was down");
+            case Fault.Crash _ -> span + names(together.stream().flatMap(f -> f.nodes().stream()).toList())
+                    + (at.equals(until) ? " crashed and restarted"
+                    : together.size() == 1 ? " was down" : " were down");
             case Fault.CrashInside f -> "After " + at + ", " + ids.get(f.node())
                     + " crashed in the middle of a handler. It restarted at " + until;
             case Fault.Pause f -> span + ids.get(f.node()) + " was paused";
@@ -41,6 +43,16 @@ public final class FaultWords {
                     : "the timers of " + names(f.nodes()) + " were late");
             default -> throw new IllegalArgumentException("not a fault of the search: " + fault);
         } + ".";
+    }
+
+    /** Of two directions, at least one holds its messages. */
+    private String partition(List<Fault> directions) {
+        List<Fault> holds = directions.stream().filter(Fault.Hold.class::isInstance).toList();
+        Fault first = directions.getFirst();
+        String held = holds.size() == 1 ? "The messages of " + names(Outages.senders(holds.getFirst()))
+                : "Their messages";
+        return names(Outages.senders(first)) + " could not talk to " + names(Outages.receivers(first))
+                + "." + (holds.isEmpty() ? "" : " " + held + " arrived afterwards.");
     }
 
     private String messages(Fault.OnArrival fault) {

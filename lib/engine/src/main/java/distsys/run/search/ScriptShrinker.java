@@ -10,18 +10,22 @@ import java.util.function.Predicate;
 /** Takes from a failing {@link FaultScript} the faults, requests and time that it does not need. */
 public final class ScriptShrinker {
 
-    private static final long MILLISECOND = 1_000_000;
     /** No more runs are tried after about this many steps. */
-    private static final long BUDGET = 400_000;
+    public static final long BUDGET = 800_000;
+    private static final int OTHER_SEEDS = 16;
+    private static final long MILLISECOND = 1_000_000;
     /** What a run costs besides the steps before its recovery. */
-    private static final long RECOVERY = 200;
+    private static final long RECOVERY = 150;
 
     private final Predicate<FaultScript> fails;
+    /** The steps of the first script, for each nanosecond before its recovery. */
+    private final double pace;
     private FaultScript best;
     private long spent;
 
     private ScriptShrinker(FaultScript failing, Predicate<FaultScript> fails) {
         this.fails = fails;
+        pace = failing.steps() / (double) failing.healed();
         best = failing;
     }
 
@@ -32,36 +36,79 @@ public final class ScriptShrinker {
      */
     public static FaultScript shrink(FaultScript failing, Predicate<FaultScript> fails) {
         var shrinker = new ScriptShrinker(failing, fails);
+        shrinker.healEarlier();
         FaultScript before;
         do {
             before = shrinker.best;
-            shrinker.healEarlier();
-            shrinker.removeFaults();
+            shrinker.removeOutages();
+            shrinker.skipBeginning();
             shrinker.removeRequests();
-        } while (!shrinker.best.equals(before));
-        shrinker.shortenFaults();
+            shrinker.healEarlier();
+        } while (shrinker.size(shrinker.best) < shrinker.size(before));
         shrinker.removeFaults();
+        shrinker.shortenOutages();
         return shrinker.best;
+    }
+
+    private int size(FaultScript script) {
+        return script.faults().size() + script.requests().size();
     }
 
     private boolean accepts(FaultScript smaller) {
         if (spent > BUDGET) return false;
-        spent += RECOVERY + (long) (smaller.steps() * Math.min(1, smaller.healed() / (double) best.healed()));
+        spent += RECOVERY + (long) (pace * smaller.healed());
         if (!fails.test(smaller)) return false;
         best = smaller;
         return true;
     }
 
+    /** The latest first, because removing a fault changes only what follows it. */
+    private void removeOutages() {
+        for (int i = Outages.of(best.faults()).size() - 1; i >= 0; i--) {
+            List<List<Fault>> outages = Outages.of(best.faults());
+            if (i >= outages.size()) continue;
+            List<Fault> gone = outages.get(i);
+            var rest = new ArrayList<>(best.faults());
+            rest.removeAll(gone);
+            if (accepts(with(rest, best.requests()))) continue;
+            // One split has replaced another. Without it, a neighbour has to fill the gap.
+            Duration at = gone.getFirst().at(), until = gone.getFirst().until();
+            if (Outages.areClose(at, until)) continue;
+            List<Fault> longer = rest.stream().map(f -> Outages.areClose(f.until(), at)
+                    ? Outages.during(f, f.at(), until) : f).toList();
+            if (!longer.equals(rest) && accepts(with(longer, best.requests()))) continue;
+            List<Fault> sooner = rest.stream().map(f -> Outages.areClose(f.at(), until)
+                    ? Outages.during(f, at, f.until()) : f).toList();
+            if (!sooner.equals(rest)) accepts(with(sooner, best.requests()));
+        }
+    }
+
+    /**
+     * Early faults often matter only because they decide who leads later. Another seed may decide
+     * that in the same way.
+     */
+    private void skipBeginning() {
+        for (int kept = 2; kept < Outages.of(best.faults()).size(); kept = kept * 3 / 2) {
+            List<List<Fault>> outages = Outages.of(best.faults());
+            Duration from = outages.get(outages.size() - kept).getFirst().at();
+            List<Fault> late = best.faults().stream().filter(f -> f.at().compareTo(from) >= 0).toList();
+            for (int other = 1; other <= OTHER_SEEDS; other++) {
+                if (accepts(new FaultScript(best.seed(), best.runSeed() + other, late, best.requests(),
+                        best.healed(), best.steps()))) {
+                    return;
+                }
+            }
+        }
+    }
+
     private void removeFaults() {
-        FaultScript from = best;
-        if (from.faults().isEmpty()) return;
-        Minimal.of(from.faults(), some -> accepts(with(from, some, from.requests())));
+        if (best.faults().isEmpty()) return;
+        Minimal.of(best.faults(), some -> accepts(with(some, best.requests())));
     }
 
     private void removeRequests() {
-        FaultScript from = best;
-        if (from.requests().isEmpty()) return;
-        Minimal.of(from.requests(), some -> accepts(with(from, from.faults(), some)));
+        if (best.requests().isEmpty()) return;
+        Minimal.of(best.requests(), some -> accepts(with(best.faults(), some)));
     }
 
     /** Bisects, until less than a tenth is left to gain. */
@@ -76,40 +123,26 @@ public final class ScriptShrinker {
     private FaultScript healedAt(long time) {
         Duration end = Duration.ofNanos(time - 1);
         List<Fault> faults = best.faults().stream().filter(f -> f.at().compareTo(end) < 0)
-                .map(f -> f.until().compareTo(end) > 0 ? ending(f, end) : f).toList();
+                .map(f -> f.until().compareTo(end) > 0 ? Outages.during(f, f.at(), end) : f).toList();
         List<Long> requests = best.requests().stream().filter(at -> at < time).toList();
-        return new FaultScript(best.seed(), faults, requests, time, best.steps());
+        return new FaultScript(best.seed(), best.runSeed(), faults, requests, time, best.steps());
     }
 
     /** A reader would take a fault's whole length to matter. */
-    private void shortenFaults() {
-        for (int i = 0; i < best.faults().size(); i++) {
-            while (true) {
-                Fault fault = best.faults().get(i);
-                Duration half = fault.until().minus(fault.at()).dividedBy(2);
-                var faults = new ArrayList<>(best.faults());
-                if (half.toNanos() < MILLISECOND) break;
-                faults.set(i, ending(fault, fault.at().plus(half)));
-                if (!accepts(with(best, faults, best.requests()))) break;
+    private void shortenOutages() {
+        for (int i = 0; i < Outages.of(best.faults()).size(); i++) {
+            for (boolean isShorter = true; isShorter; ) {
+                List<Fault> outage = Outages.of(best.faults()).get(i);
+                Duration half = outage.getFirst().until().minus(outage.getFirst().at()).dividedBy(2);
+                isShorter = half.toNanos() > MILLISECOND && accepts(with(best.faults().stream()
+                        .map(f -> outage.contains(f) ? Outages.during(f, f.at(), f.at().plus(half)) : f)
+                        .toList(), best.requests()));
             }
         }
     }
 
-    private static FaultScript with(FaultScript script, List<Fault> faults, List<Long> requests) {
-        return new FaultScript(script.seed(), faults, requests, script.healed(), script.steps());
-    }
-
-    private static Fault ending(Fault fault, Duration until) {
-        return switch (fault) {
-            case Fault.Cut f -> new Fault.Cut(f.at(), until, f.from(), f.to(), f.oneWay());
-            case Fault.Drop f -> new Fault.Drop(f.at(), until, f.from(), f.to(), f.type());
-            case Fault.Hold f -> new Fault.Hold(f.at(), until, f.from(), f.to(), f.type());
-            case Fault.Repeat f -> new Fault.Repeat(f.at(), until, f.from(), f.to(), f.type());
-            case Fault.Crash f -> new Fault.Crash(f.at(), until, f.node());
-            case Fault.CrashInside f -> new Fault.CrashInside(f.at(), until, f.node(), f.effects());
-            case Fault.Pause f -> new Fault.Pause(f.at(), until, f.node());
-            case Fault.LateTimers f -> new Fault.LateTimers(f.at(), until, f.nodes());
-            default -> throw new IllegalArgumentException("not a fault of the search: " + fault);
-        };
+    private FaultScript with(List<Fault> faults, List<Long> requests) {
+        return new FaultScript(best.seed(), best.runSeed(), faults, requests, best.healed(),
+                best.steps());
     }
 }

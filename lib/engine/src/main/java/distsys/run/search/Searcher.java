@@ -18,7 +18,7 @@ public final class Searcher {
     long timeScales;
     private final long seed, budget, forOutages;
     private long spent;
-    private int runs;
+    private int runs, finished;
     private Chain last;
 
     /**
@@ -45,9 +45,15 @@ public final class Searcher {
     private void account() {
         if (last == null) return;
         spent += last.run().steps() + OVERHEAD;
+        if (last.hasRunDry()) finished++;
         // Later runs show timeouts that have backed off, or that a fault has stretched.
         if (runs <= 3) timeScales |= last.run().timeScales();
         last = null;
+    }
+
+    /** Whether the program often has nothing left to do before a chain ends. */
+    boolean isShortLived() {
+        return 4 * finished > runs;
     }
 
     /** How many runs it has handed out. */

@@ -32,10 +32,14 @@ record Style(Tactic tactic, Outage outage, List<Move> moves, int length, long sc
 
     private static final long MILLISECOND = 1_000_000;
 
-    /** @param timeScales the delays of the program's timers, as powers of two */
-    static Style draw(Draws draws, FaultModel model, long timeScales, boolean isLong) {
+    /**
+     * @param timeScales   the delays of the program's timers, as powers of two
+     * @param isShortLived whether the program would be over before most of a siege
+     */
+    static Style draw(Draws draws, FaultModel model, long timeScales, boolean isLong,
+                      boolean isShortLived) {
         Outage outage = isLong ? Outage.SIMULATED : draws.chance(0.08) ? Outage.SKIPPED : Outage.NONE;
-        boolean isSiege = outage == Outage.NONE && draws.chance(0.6);
+        boolean isSiege = outage == Outage.NONE && draws.chance(isShortLived ? 0.1 : 0.6);
         Tactic tactic = isSiege ? Tactic.SIEGE : Tactic.SKIRMISH;
         long scale = scale(draws, model, timeScales, isSiege ? 0.9 : 0.5);
         long length = outage == Outage.NONE ? logScale(draws, tactic.fewestMoves, tactic.mostMoves)

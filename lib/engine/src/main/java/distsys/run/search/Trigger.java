@@ -28,7 +28,8 @@ final class Trigger {
 
     static Trigger draw(Draws draws, Style style, Signals signals, long now, long steps) {
         Tactic tactic = style.tactic();
-        long patience = tactic == Tactic.SIEGE ? style.scale() : 2 * style.scale();
+        // Not a round time: a fault at the instant of a timer would replay in another order.
+        long patience = (tactic == Tactic.SIEGE ? 1 : 2) * style.scale() - draws.nextInt(500_000);
         if (draws.chance(0.12)) return at(now);
         if (!signals.isEmpty() && draws.chance(tactic.aimed)) {
             int signal = signals.draw(draws, draws.chance(tactic.atLogLines));
