@@ -67,9 +67,8 @@ notes(day(Plausible::new, s -> s.leads).seed(147).run())
 // | `log("…")` | adds a line to the pictures; it has nothing to do with Raft's log |
 //
 // The checks use three, four or five servers. Messages mostly take 1 to 10 ms, sometimes 40 ms or more, and some arrive twice. One server’s
-// clock may run over twice as fast. In runs that test only safety,
-// timers may also fire late. Election timeouts of 150 to 300 ms and a heartbeat
-// every 50 ms work well.
+// clock may run over twice as fast, and timers may fire late while other things go wrong. Election timeouts of 150 to 300 ms and a
+// heartbeat every 50 ms work well.
 //
 // **Part A, stage 1: candidates.** A term is a numbered period that begins with an election. `currentTerm` is the latest one that a server
 // has seen, `votedFor` is its vote in that term, and `votes` holds the servers that have voted for it. We begin with rule 2, since nothing

@@ -38,7 +38,7 @@ public final class @CLASS@Exercise implements Exercise {
             if (trial.size() > 2) trial.saw("more than one to greet");
             long wanted = (long) trial.size() * (trial.size() - 1);
             if (outcome.sent() >= wanted) return;
-            throw broken("Somebody was not greeted.", outcome.sent() + " messages were sent.")
+            throw broken("not-greeted", "Somebody was not greeted.", outcome.sent() + " messages were sent.")
                     .expected(wanted, outcome.sent()).in(outcome.trace());
         });
     }

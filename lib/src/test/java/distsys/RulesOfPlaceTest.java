@@ -12,6 +12,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
+import distsys.judge.grade.Violation;
 import distsys.model.Node;
 import distsys.run.Imports;
 import distsys.run.explore.Asker;
@@ -105,6 +106,12 @@ class RulesOfPlaceTest {
         return type.isTopLevelClass() && type.getModifiers().contains(JavaModifier.PUBLIC);
     }
 
+    @Test @Tag("slow") @DisplayName("our checks give each violation an id, so that rewording it changes no hint")
+    void violationIds() {
+        noClasses().that().resideInAPackage("distsys.exercise..").should()
+                .callMethod(Violation.class, "broken", String.class, String.class).check(library());
+    }
+
     @Test @Tag("slow") @DisplayName("no two packages see each other")
     void noCycles() {
         SlicesRuleDefinition.slices().matching("distsys.(**)").should().beFreeOfCycles()
@@ -123,7 +130,7 @@ class RulesOfPlaceTest {
     @Tag("slow")
     @Test @DisplayName("what engines and algorithms compute with is the same on every processor: StrictMath, our own draws, no clock")
     void deterministicArithmetic() {
-        noClasses().that().resideInAnyPackage("distsys.model..", "distsys.trace..", "distsys.run.sim..", "distsys.run.world..", "distsys.run", "distsys.algo..", "distsys.outage..", "distsys")
+        noClasses().that().resideInAnyPackage("distsys.model..", "distsys.trace..", "distsys.run.sim..", "distsys.run.search..", "distsys.run.world..", "distsys.run", "distsys.algo..", "distsys.outage..", "distsys")
                 .should().callMethodWhere(com.tngtech.archunit.core.domain.JavaCall.Predicates.target(
                         com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner(
                                 com.tngtech.archunit.core.domain.JavaClass.Predicates.type(System.class)))

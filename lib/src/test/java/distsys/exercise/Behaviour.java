@@ -2,6 +2,7 @@ package distsys.exercise;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import distsys.exercise.Answers.Wrong;
 import distsys.judge.grade.Exercise;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** How an exercise's mutants behave in the visible check: what {@link Mistakes} compares a learner's answer with. */
 final class Behaviour {
@@ -56,13 +58,29 @@ final class Behaviour {
         var known = new ArrayList<Mistake>();
         reports.forEach((mutant, report) ->
                 known.add(new Mistake(mutant.toString(), mutant.fails(), mutant.hints(), Mistakes.outcomes(report.findings()))));
-        String text = new Mistakes(runs, known).text(), place = exercise.getClass().getPackageName().replace('.', '/');
+        save(exercise, new Mistakes(runs, known));
+        return reports;
+    }
+
+    /** Brings reworded hints into the file, without grading anything. In CI that is a failure, since nobody would commit it. */
+    static void copyHints(Exercise exercise, List<Wrong> mutants) {
+        Mistakes recorded = Mistakes.of(exercise);
+        Map<String, List<String>> hints = mutants.stream().collect(Collectors.toMap(Wrong::toString, Wrong::hints));
+        var reworded = new Mistakes(recorded.runs(), recorded.known().stream()
+                .map(m -> new Mistake(m.name(), m.fails(), hints.getOrDefault(m.name(), m.hints()), m.outcomes())).toList());
+        if (reworded.equals(recorded)) return;
+        assertNull(System.getenv("CI"), exercise.id() + ".mistakes has old hints; run the topic's test, and commit that file");
+        save(exercise, reworded);
+        System.out.println("#note " + exercise.id() + ".mistakes has the reworded hints now; commit it");
+    }
+
+    private static void save(Exercise exercise, Mistakes mistakes) {
+        String text = mistakes.text(), place = exercise.getClass().getPackageName().replace('.', '/');
         try {
             Files.writeString(Files.createDirectories(RESOURCES.resolve(place)).resolve(exercise.id() + ".mistakes"), text);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return reports;
     }
 
     static Finding finding(Report report, Wrong mutant) {

@@ -82,6 +82,7 @@ public abstract class GradersTest {
     /** Each mutant on its recorded run. The whole check runs only for those that no longer fail there. */
     private void replay(Exercise exercise) {
         List<Wrong> mutants = Answers.wrong(exercise);
+        Behaviour.copyHints(exercise, mutants);
         var recorded = new TreeMap<String, Mistake>();
         Mistakes.of(exercise).known().forEach(mistake -> recorded.put(mistake.name(), mistake));
         Scope scope = exercise.visible();

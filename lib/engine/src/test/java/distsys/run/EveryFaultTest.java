@@ -84,6 +84,11 @@ class EveryFaultTest {
                 new Case(DROPS, new Fault.Partition(NOW, null, List.of(0))),
                 new Case(DROPS, new Fault.Cut(NOW, null, List.of(0), List.of(1), true)),
                 new Case(NO_PINGS, new Fault.Clog(NOW, LONG, List.of(0), List.of(1))),
+                new Case(DROPS, new Fault.Drop(NOW, null, List.of(0), List.of(1), "Ping")),
+                new Case(NO_PINGS, new Fault.Hold(NOW, LONG, List.of(0), List.of(1), null)),
+                new Case(t -> t.keptOfKind(Kind.DELIVER).size() > t.keptOfKind(Kind.SEND).size(),
+                        new Fault.Repeat(NOW, SOON, List.of(0), List.of(1), "Ping")),
+                new Case(t -> fires(t, 0).findAny().isEmpty(), new Fault.LateTimers(NOW, LONG, List.of(0))),
                 new Case(DROPS, new Fault.Weather(NOW, null, 1, 0, ms(0))),
                 new Case(CRASHES, new Fault.Crash(SOON, LATER, 0)),
                 new Case(t -> t.keptOfKind(Kind.CRASH).getFirst().payload().startsWith("before sending Ping"),
@@ -164,14 +169,14 @@ class EveryFaultTest {
             }).toList();
             var refused = new StringBuilder();
             for (var run : threads.invokeAll(runs)) refused.append(run.get());
-            assertEquals("LostMessageLoseOneDelayOneDuplicateOneCrashAtSend", refused.toString());
+            assertEquals("DropHoldRepeatLateTimersLostMessageLoseOneDelayOneDuplicateOneCrashAtSend", refused.toString());
         }
     }
 
     @Test @DisplayName("in processes, which refuse those of clocks and work as well")
     void processes() {
         var refused = cases().values().stream().map(each -> each.plan[0]).filter(f -> f.refusal(Fault.Engine.PROCESSES) != null).toList();
-        assertEquals(List.of("Straggler", "LostMessage", "LoseOne", "DelayOne", "DuplicateOne", "CrashAtSend", "ClockJump", "ClockDrift",
+        assertEquals(List.of("Drop", "Hold", "Repeat", "LateTimers", "Straggler", "LostMessage", "LoseOne", "DelayOne", "DuplicateOne", "CrashAtSend", "ClockJump", "ClockDrift",
                 "ClockStrobe"),
                 refused.stream().map(f -> f.getClass().getSimpleName()).toList());
         for (Fault fault : refused) {

@@ -67,9 +67,10 @@ public final class KvOnceExercise implements Exercise {
             @Rule(value = "The value of a key that has none is the empty text", mutant = "AnswersNull")},
             hints = {
                 "Follow the requests for this key. How often is each in the log, how often was it executed, and when was it answered?",
-                "A request can be in the log twice. Every server must skip the repeat when it applies it, and reply only after applying.",
-                "Propose the client, number and call together. In applied(…), keep each client's last ClientReply, execute only a higher "
-                        + "number, and send the stored reply. A missing key reads as \"\"."})
+                "A request can be in the log twice, or not at all: a new leader may put another command at its index. Every server must "
+                        + "skip a repeat when it applies it, and reply only after applying that very request.",
+                "Propose the client, number and call together. In applied(…), keep each client's last ClientReply, and execute only a "
+                        + "higher number. Reply to the client in the command, not to whoever waits at its index. A missing key reads as \"\"."})
     @DisplayName("Each acknowledged request is executed exactly once, despite crashes and late messages")
     void once(Trials<Node<?>> trials) {
         trials.ifNever("did your store answer a client").andOnce(trial -> Claims.once(trial, LongRuns.crowd(trial, false))).each(trial -> {

@@ -121,12 +121,12 @@ public final class SnapshotsExercise implements LabPart {
             @Rule(value = "Entries that conflict with a snapshot are not committed", mutant = "TrustsItsOwnEntries"),
             @Rule(value = "A follower that confirms a snapshot confirms nothing after it", mutant = "CountsMoreThanTheSnapshot")}, hints = {
             "Find the last snapshot that was taken, restored or received before the failure. Compare that server's log, `snapshotIndex` "
-                    + "and `commitIndex` before and after.",
-            "A snapshot replaces exactly the entries up to its index, and is saved with its index, its term and the rest of the log. It "
-                    + "never moves a service backwards (rules 16 to 18).",
-            "Check that one write saves everything, and that `begin` restores and installs it. Take a leader's snapshot only beyond "
-                    + "`commitIndex`, keep later entries if and only if its last entry matches yours, set `commitIndex` to its index, and "
-                    + "acknowledge only that index."})
+                    + "and `commitIndex` before and after. If a server won without a committed note, look at who voted for it.",
+            "A snapshot replaces exactly the entries up to its index, and never moves a service backwards. It stands for its last entry: "
+                    + "it has that entry's term, not the leader's, and a server whose list is empty votes by it (rules 10 and 16 to 18).",
+            "Check that one write saves everything, that `begin` restores and installs it, and that elections use `termAt(lastIndex())` "
+                    + "even if the list is empty. Take a leader's snapshot only beyond `commitIndex`, set `snapshotTerm` to "
+                    + "`m.lastTerm()`, keep later entries if and only if its last entry matches yours, and acknowledge only its index."})
     @DisplayName("No command is lost, doubled or out of place, with snapshots, crashes and old messages")
     void inOrder(Trials<Node<?>> trials) {
         trials.andThen(Storms.SNAPSHOTS.checkWithMajorities(run -> Claims.oneLeader(Claims.snapshots(Claims.inOrder(Claims.agree(run))))));
@@ -143,11 +143,11 @@ public final class SnapshotsExercise implements LabPart {
             @Rule(value = "It does so before it confirms it", mutant = "ConfirmsSnapshotsFirst"),
             @Rule(value = "A snapshot has the term of its last entry, not the current one", mutant = "StampsCurrentTerm")}, hints = {
             "What does the leader send to the lagging server, what does that server reply, and how does `nextIndex` change?",
-            "A follower that needs discarded entries gets the snapshot, with the index and term of its last entry. It saves and "
-                    + "installs the snapshot, and then acknowledges that index (rules 16 to 18).",
-            "Check that `replicate` sends `InstallSnapshot` if `nextIndex <= snapshotIndex`, and that `snapshotTerm` is the entry's "
-                    + "term. The follower trims its log, sets all three snapshot fields and `commitIndex`, saves, calls `install`, and "
-                    + "replies with a success, as it does for an old snapshot."})
+            "A follower that needs discarded entries gets the snapshot, again and again until it replies. The snapshot has the term of its "
+                    + "last entry, not the leader's. The follower saves and installs it, and then acknowledges its index (rules 16 to 18).",
+            "Check that `replicate` sends `InstallSnapshot` if `nextIndex <= snapshotIndex`, and changes nothing until the reply comes. "
+                    + "The follower trims its log, sets the snapshot fields from `m.index()` and `m.lastTerm()`, sets `commitIndex`, saves, "
+                    + "calls `install`, and replies with a success, as it does for an old snapshot."})
     @DisplayName("A server that lacks what all others have forgotten has everything again within 2 s, every time")
     void catchesUp(Trials<Node<?>> trials) {
         trials.untestedIf(Play.NO_LEADER).each(trial -> {

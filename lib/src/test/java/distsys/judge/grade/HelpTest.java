@@ -112,10 +112,11 @@ class HelpTest {
         assertEquals(1, answer(Zero.class).currentStage());
     }
 
-    @Test void anUntestedPropertyKeepsItsPointsButPassesNoStage() {
+    @Test void anUntestedPropertyEarnsNothingAndPassesNoStage() {
         Report report = answer(Zero.class).grade().published();
         assertEquals(List.of("negates", "sign"), report.findings().stream().map(Finding::key).toList());
-        assertEquals(1, report.points());
+        assertEquals(0, report.points());
+        assertTrue(report.text().contains("Not tested yet, so no points: every result was 0."), report::text);
         assertTrue(report.text().contains("Stage 1: not yet. Not tested yet: every result was 0."), report::text);
         assertFalse(report.text().contains("✓"), report::text);
     }

@@ -25,8 +25,9 @@ final class CodeHints {
                     "Initialize collections where you declare them. Handle a missing value with getOrDefault(…) or a test for null."),
             new Cause("OutOfBoundsException|NoSuchElementException",
                     "Your code asked for an element that isn't there. Print the size, and the index if any, before the line that threw.",
-                    "Positions run from 0 to size() - 1, so subtract 1 from an index that counts from 1. An empty collection has no "
-                            + "first or last element."),
+                    "Positions run from 0 to size() - 1. If the position is one too high, it may count from 1. If it is negative, the "
+                            + "element may have been removed, such as a log entry that a snapshot has replaced: test for that case first.",
+                    "An empty collection has no first or last element. Which message or state makes your code look there?"),
             new Cause("ConcurrentModificationException",
                     "A collection changed while your code was iterating over it. Look in the loop, and in the methods that it calls.",
                     "Loop over a copy, such as new ArrayList<>(items), or remove elements with removeIf(…)."),

@@ -2,6 +2,7 @@ package distsys.run.search;
 
 import distsys.model.Draws;
 import distsys.run.FaultModel;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -31,6 +32,7 @@ record Style(Tactic tactic, Outage outage, List<Move> moves, int length, long sc
     }
 
     private static final long MILLISECOND = 1_000_000;
+    private static final Duration WORTH_SKIPPING = Duration.ofMinutes(1);
 
     /**
      * @param timeScales   the delays of the program's timers, as powers of two
@@ -38,7 +40,8 @@ record Style(Tactic tactic, Outage outage, List<Move> moves, int length, long sc
      */
     static Style draw(Draws draws, FaultModel model, long timeScales, boolean isLong,
                       boolean isShortLived) {
-        Outage outage = isLong ? Outage.SIMULATED : draws.chance(0.08) ? Outage.SKIPPED : Outage.NONE;
+        boolean skips = draws.chance(0.08) && model.longest().compareTo(WORTH_SKIPPING) > 0;
+        Outage outage = isLong ? Outage.SIMULATED : skips ? Outage.SKIPPED : Outage.NONE;
         boolean isSiege = outage == Outage.NONE && draws.chance(isShortLived ? 0.1 : 0.6);
         Tactic tactic = isSiege ? Tactic.SIEGE : Tactic.SKIRMISH;
         long scale = scale(draws, model, timeScales, isSiege ? 0.9 : 0.5);

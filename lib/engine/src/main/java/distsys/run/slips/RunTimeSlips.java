@@ -11,6 +11,7 @@ public final class RunTimeSlips {
     private static final Pattern NULL = Pattern.compile("because (the return value of )?\"([^\"(]+)(\\(.*\\))?\" is null");
     private static final Pattern WHEN_NULL =
             Pattern.compile("(?:^|[;.] )[Nn]ull ((?:while|if|until|unless|as long as) .+?)(?:[;.] |\\.?$)");
+    private static final Pattern NEGATIVE = Pattern.compile("-\\d+");
 
     private RunTimeSlips() {}
 
@@ -22,15 +23,23 @@ public final class RunTimeSlips {
                     : "The results of List.of, Map.of, toList() and peers() are immutable: change a copy, such as new ArrayList<>(list)";
             case "ConcurrentModificationException" ->
                     "The collection changed while a loop went over it: use removeIf(…), or loop over a copy, such as List.copyOf(items)";
-            case "IndexOutOfBoundsException", "ArrayIndexOutOfBoundsException", "StringIndexOutOfBoundsException" -> message.contains("-1")
-                    ? "Java has no negative indexes: use getLast() for a list's last element, and test isEmpty() first"
-                    : "Positions run from 0 to the size minus 1, so subtract 1 if you count from 1. A list grows only with add(…), "
-                            + "and its remove(int) takes an index";
+            case "IndexOutOfBoundsException", "ArrayIndexOutOfBoundsException", "StringIndexOutOfBoundsException" -> forIndex(message);
             case "NoSuchElementException" -> "There was no element to take: test isEmpty() first";
             case "ClassCastException" -> message.contains("java.lang.Comparable")
                     ? "A TreeSet or TreeMap must sort its keys: give it a Comparator, or use a LinkedHashSet or LinkedHashMap" : "";
             default -> "";
         };
+    }
+
+    private static String forIndex(String message) {
+        Matcher negative = NEGATIVE.matcher(message);
+        if (!negative.find()) {
+            return "Positions run from 0 to the size minus 1, so subtract 1 if you count from 1. A list grows only with add(…), "
+                    + "and its remove(int) takes an index";
+        }
+        return negative.group().equals("-1")
+                ? "Java has no negative indexes: use getLast() for a list's last element, and test isEmpty() first"
+                : "That position lies before the first element. If earlier elements have been removed, handle that case before you read";
     }
 
     private static String forNull(String message) {
