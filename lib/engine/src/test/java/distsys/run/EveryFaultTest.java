@@ -176,8 +176,8 @@ class EveryFaultTest {
     @Test @DisplayName("in processes, which refuse those of clocks and work as well")
     void processes() {
         var refused = cases().values().stream().map(each -> each.plan[0]).filter(f -> f.refusal(Fault.Engine.PROCESSES) != null).toList();
-        assertEquals(List.of("Drop", "Hold", "Repeat", "LateTimers", "Straggler", "LostMessage", "LoseOne", "DelayOne", "DuplicateOne", "CrashAtSend", "ClockJump", "ClockDrift",
-                "ClockStrobe"),
+        assertEquals(List.of("Drop", "Hold", "Repeat", "LateTimers", "Straggler", "LostMessage", "LoseOne", "DelayOne", "DuplicateOne",
+                "CrashAtSend", "ClockJump", "ClockDrift", "ClockStrobe"),
                 refused.stream().map(f -> f.getClass().getSimpleName()).toList());
         for (Fault fault : refused) {
             var why = assertThrows(IllegalArgumentException.class, () -> witnesses().fault(fault).liveInProcesses(ms(1)));

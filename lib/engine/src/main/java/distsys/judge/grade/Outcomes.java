@@ -6,6 +6,7 @@ import distsys.trace.Trace;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
@@ -23,14 +24,14 @@ final class Outcomes {
     private Outcomes() {}
 
     /**
-     * Of one run. Nothing in it depends on the wording.
+     * Of one run. Rewording a violation does not change it, as long as the same numbers are named.
      *
      * @param broken null if the property held
      * @param calls  how often the run has called the answer
      */
     static String of(Error broken, long calls) {
         if (broken == null) return String.valueOf(HELD);
-        long details = broken instanceof Violation v ? place(v.trace(), v.marked(), calls) + numbersIn(v.got())
+        long details = broken instanceof Violation v ? place(v.trace(), v.marked(), calls) + values(v)
                 : place(((LearnersFault) broken).trace(), List.of(), calls);
         int hash = (int) Keyed.mix(details);
         return "" + letter(idOf(broken).hashCode()) + letter(hash) + letter(hash >>> 6);
@@ -48,9 +49,10 @@ final class Outcomes {
         return place;
     }
 
-    /** In whatever order. */
-    private static long numbersIn(String text) {
-        return NUMBER.matcher(text).results().mapToLong(number -> Keyed.mix(number.group().hashCode())).sum();
+    /** The numbers in what it got, in whatever order. Without a run, only the detail has the case's numbers. */
+    private static long values(Violation broken) {
+        String text = broken.trace() == null ? broken.detail() + " " + broken.got() : broken.got();
+        return NUMBER.matcher(text).results().map(MatchResult::group).distinct().mapToLong(number -> Keyed.mix(number.hashCode())).sum();
     }
 
     static String idOf(Error broken) {

@@ -23,6 +23,8 @@ import distsys.run.FaultPlan;
 import distsys.run.Settings;
 import distsys.run.sim.Controls;
 import distsys.run.sim.Simulation;
+import distsys.run.world.MessageTypes;
+import distsys.trace.Canon;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
@@ -203,6 +205,14 @@ class FaultSearchTest {
         }
     }
 
+    @Test @DisplayName("a message has the same type in the grader as in a submission's process")
+    void typesFromText() {
+        for (Object message : List.of(new Offer(1), new Saved(), Failure.LOSS, new Pinger.Plain(),
+                "Offer", 7, ms(5), List.of(new Saved()), new TreeSet<>(Set.of(1)))) {
+            assertEquals(MessageTypes.of(message), MessageTypes.ofText(Canon.text(message)));
+        }
+    }
+
     @Test @DisplayName("the explorer says so if a claim holds while some node takes no part")
     void bystanders() {
         String text = explore(2, Pinger::new).with(1, Idler::new).always("fine", _ -> true).text();
@@ -211,6 +221,10 @@ class FaultSearchTest {
     }
 
     static final class Pinger extends Node<Object> {
+        static final class Plain {
+            int field;
+        }
+
         @Override protected void start() {
             if (id().index() == 0) send(members().get(1), new Saved());
         }
