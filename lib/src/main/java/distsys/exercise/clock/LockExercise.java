@@ -12,6 +12,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Search;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
@@ -49,6 +50,7 @@ import org.junit.jupiter.api.Order;
 public final class LockExercise implements Exercise {
 
     private static final String ENTERED = "did a process of yours enter", TWO_INSIDE = "Two processes are inside at the same time.";
+    private static final String NEVER_SERVED = "A request was never served.";
     /** So many events of a run that does not end are shown. */
     private static final int BEGINNING = 60;
     /** So many processes ask in the run in which one of them lags behind, and all have asked by that time. */
@@ -59,6 +61,17 @@ public final class LockExercise implements Exercise {
 
     /** One stay inside; {@code leave} is null if the run ended first. */
     private record Stay(Event enter, Event leave) {}
+
+    @Override public Search<?, ?> search() {
+        return Search.of(LockSearch::run).steps(LockSearch.STEPS)
+                .checking("exclusive", (trial, run) -> oneInside(trial, run.trace(), "two-processes-inside-same-time", TWO_INSIDE))
+                .checking("informed", (trial, run) -> toldOfLeaving(trial, run.trace()))
+                .checking("inOrder", (trial, run) -> noOvertaking(trial, run.trace()))
+                .checking("served", run -> {
+                    // A lock with many timers of its own may use up the events while a request is rightly waiting.
+                    if (run.ending() != Outcome.Ending.BUDGET) allServed(run, "request-never-served", NEVER_SERVED);
+                });
+    }
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 3, rules = {
@@ -114,23 +127,24 @@ public final class LockExercise implements Exercise {
                         + "yours is first and all peers() have sent a later stamp."})
     @DisplayName("A process that enters has been told that the previous owner has left")
     void informed(Trials<Lock<?>> trials) {
-        trials.ifNever("did a process of yours enter after another one").each(trial -> {
-            Trace trace = run(trial).trace();
-            Causality truth = Causality.of(trace);
-            List<Stay> stays = stays(trace);
-            for (int i = 1; i < stays.size(); i++) {
-                trial.acted();
-                Stay a = stays.get(i - 1), b = stays.get(i);
-                if (a.leave() == null || a.leave().seq() > b.enter().seq()) continue;                // two inside: another property says so
-                if (!a.enter().node().equals(b.enter().node())) trial.saw("an entry after another");
-                if (truth.before(a.leave(), b.enter())) continue;
-                throw broken("process-entered-by-luck", "A process entered by luck.",
-                        a.enter().node() + " left at " + Times.text(a.leave().time()) + ", and "
-                        + b.enter().node() + " entered at " + Times.text(b.enter().time()) + ". No message could have told it that "
-                        + a.enter().node() + " had left.").expected("a chain of messages from one to the other", "none")
-                        .upTo(trace, a.leave(), b.enter());
-            }
-        });
+        trials.ifNever("did a process of yours enter after another one").each(trial -> toldOfLeaving(trial, run(trial).trace()));
+    }
+
+    private static void toldOfLeaving(Trial<Lock<?>> trial, Trace trace) {
+        Causality truth = Causality.of(trace);
+        List<Stay> stays = stays(trace);
+        for (int i = 1; i < stays.size(); i++) {
+            trial.acted();
+            Stay a = stays.get(i - 1), b = stays.get(i);
+            if (a.leave() == null || a.leave().seq() > b.enter().seq()) continue;                // two inside: another property says so
+            if (!a.enter().node().equals(b.enter().node())) trial.saw("an entry after another");
+            if (truth.before(a.leave(), b.enter())) continue;
+            throw broken("process-entered-by-luck", "A process entered by luck.",
+                    a.enter().node() + " left at " + Times.text(a.leave().time()) + ", and "
+                    + b.enter().node() + " entered at " + Times.text(b.enter().time()) + ". No message could have told it that "
+                    + a.enter().node() + " had left.").expected("a chain of messages from one to the other", "none")
+                    .upTo(trace, a.leave(), b.enter());
+        }
     }
 
     @Order(3)
@@ -147,7 +161,11 @@ public final class LockExercise implements Exercise {
         trials.ifNever(ENTERED).andOnce(trial -> {
             lagging(trial);
             noOvertaking(trial, Scripted.duel(trial, false).trace());
-        }).each(trial -> noOvertaking(trial, run(trial).trace()));
+        }).each(trial -> {
+            Trace trace = run(trial).trace();
+            if (hasEqualStamps(trace)) trial.saw("equal stamps");
+            noOvertaking(trial, trace);
+        });
     }
 
     /**
@@ -168,7 +186,6 @@ public final class LockExercise implements Exercise {
     private static void noOvertaking(Trial<Lock<?>> trial, Trace trace) {
         Causality truth = Causality.of(trace);
         List<Grant> grants = MutualExclusion.grants(trace);
-        if (hasEqualStamps(trace)) trial.saw("equal stamps");
         for (Grant a : grants) {
             if (a.enter() != null) trial.acted();
             for (Grant b : grants) {
@@ -210,7 +227,7 @@ public final class LockExercise implements Exercise {
             }
         }).each(trial -> {
             Outcome<?> outcome = run(trial);
-            allServed(outcome, "request-never-served", "A request was never served.");
+            allServed(outcome, "request-never-served", NEVER_SERVED);
             Trace trace = outcome.trace();
             if (MutualExclusion.grants(trace).stream().anyMatch(g -> waited(g, trace))) trial.saw("a process waits for another");
             int wanted = 3 * trial.size(), asked = MutualExclusion.grants(outcome.trace()).size();
@@ -227,7 +244,7 @@ public final class LockExercise implements Exercise {
             if (g.enter() != null) continue;
             boolean endless = outcome.ending() == Outcome.Ending.BUDGET;
             String end = endless ? "the run was stopped after " + Plural.of(outcome.trace().total(), "event")
-                    : "every message had arrived";
+                    : outcome.ending() == Outcome.Ending.TIME ? "the run ended, long after its last fault" : "every message had arrived";
             Violation waits = broken(id, headline, g.request().node() + " asked at " + Times.text(g.request().time())
                     + " and was still waiting when " + end + ".").expected("an entry for each request", "none for this one");
             throw endless ? waits.beginning(outcome.trace(), BEGINNING) : waits.in(outcome.trace(), g.request());
