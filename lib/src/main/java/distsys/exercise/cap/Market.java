@@ -4,6 +4,7 @@ import distsys.algo.cap.Op;
 import distsys.algo.cap.Policy;
 import distsys.algo.cap.Replica;
 import distsys.algo.cap.Shopper;
+import distsys.algo.cap.Visitor.End;
 import distsys.algo.cap.Visitor.Visit;
 import distsys.algo.cap.Visits;
 import distsys.judge.grade.Trial;
@@ -122,6 +123,11 @@ final class Market {
     /** Whether this was served to anybody, whenever. */
     boolean serves(Op op) {
         return visits.all().stream().anyMatch(v -> v.op() == op && v.served());
+    }
+
+    /** Whether any request was refused. */
+    boolean refuses() {
+        return visits.all().stream().anyMatch(v -> v.end() == End.REFUSED);
     }
 
     /** Whether both sides were asked to write. */

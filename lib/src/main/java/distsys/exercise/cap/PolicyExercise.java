@@ -34,6 +34,9 @@ import org.junit.jupiter.api.Order;
         submission = @Runs(seeds = 400, length = 10, nodes = {3, 4, 5, 6, 7}))
 public final class PolicyExercise implements Exercise {
 
+    /** A policy that serves everything has decided nothing. */
+    private static final String REFUSED = "did your policy refuse a request";
+
     @Override public Description view() {
         // These are the lesson's cards. The default ones would show a replica's bookkeeping.
         var rows = List.of(new Description.Row("value", Template.of("{copy.value} | none")),
@@ -113,8 +116,9 @@ public final class PolicyExercise implements Exercise {
                         + "nothing between calls."})
     @DisplayName("A replica that reaches more than half of all members, itself included, serves every READ and WRITE")
     void majorityServes(Trials<Policy> trials) {
-        trials.andOnce(trial -> Interview.hold(trial, (op, majority) -> op != Op.BROWSE && majority)).each(trial -> {
+        trials.ifNever(REFUSED).andOnce(trial -> Interview.hold(trial, (op, majority) -> op != Op.BROWSE && majority)).each(trial -> {
             var market = Market.of(trial);
+            if (market.refuses()) trial.acted();
             for (Visit v : market.visits().all()) {
                 if (!isCertain(market, v)) continue;
                 int reachable = market.reachable(v);
@@ -164,8 +168,9 @@ public final class PolicyExercise implements Exercise {
                 "Return true for Op.BROWSE before you count anything."})
     @DisplayName("Every BROWSE is served, even by a replica that reaches no other")
     void browseAlways(Trials<Policy> trials) {
-        trials.andOnce(trial -> Interview.hold(trial, (op, _) -> op == Op.BROWSE)).each(trial -> {
+        trials.ifNever(REFUSED).andOnce(trial -> Interview.hold(trial, (op, _) -> op == Op.BROWSE)).each(trial -> {
             var market = Market.of(trial);
+            if (market.refuses()) trial.acted();
             for (Visit v : market.visits().all()) {
                 if (v.op() != Op.BROWSE || !market.isUp(v)) continue;
                 if (market.duringCut(v) && market.reachable(v) == 1) trial.saw("a replica alone");
