@@ -188,6 +188,11 @@ final class Issuing {
         return trace.ofKind(Kind.SEND).stream().filter(this::gives).toList();
     }
 
+    /** Whether at least two different ids were given out. */
+    boolean hasDifferentIds() {
+        return given().stream().map(Issuing::id).distinct().limit(2).count() == 2;
+    }
+
     boolean gives(Event e) {
         return e.kind() == Kind.SEND && isMachine(e.node()) && e.type().equals("GenerateOk") && e.message().has("id");
     }

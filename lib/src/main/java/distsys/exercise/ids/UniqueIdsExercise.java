@@ -70,6 +70,8 @@ public final class UniqueIdsExercise implements Exercise {
     /** Lives that end at the edge of a block are tried from this length on: a few dozen runs try each size of block. */
     private static final int BLOCKS_FROM = 12;
     private static final String GIVEN = "did a machine of yours give out an id";
+    /** A constant is always ready, needs no disk and is the same in every run, but it is no id. */
+    private static final String DIFFERENT = "did your machines give out two different ids";
     /** Enough for a generator that builds a long random id bit by bit. */
     private static final long STEPS_PER_ID = 500;
 
@@ -218,7 +220,8 @@ public final class UniqueIdsExercise implements Exercise {
                 "Do all preparation in start(). Then nextId() only counts up and returns the name, life and counter, with no condition."})
     @DisplayName("Every request that reaches a machine is answered with an id immediately")
     void available(Trials<Issuer> trials) {
-        trials.each(trial -> {
+        trials.ifNever(DIFFERENT).each(trial -> {
+            if (Issuing.of(trial, World.CLOCKS).hasDifferentIds()) trial.acted();
             available(Issuing.of(trial, World.CLOCKS));
             available(Issuing.of(trial, World.ALL));
             for (Issuing large : largeRuns(trial)) available(large);
@@ -247,9 +250,9 @@ public final class UniqueIdsExercise implements Exercise {
                 "Sync a new life number once, in start(). Count that life's ids in a field, without touching the disk."})
     @DisplayName("The disk is synced at most twice per start, and once more for every ten ids")
     void sparing(Trials<Issuer> trials) {
-        trials.ifNever(GIVEN).each(trial -> {
+        trials.ifNever(DIFFERENT).each(trial -> {
             var issuing = Issuing.of(trial, World.CRASHES);
-            if (!issuing.given().isEmpty()) trial.acted();
+            if (issuing.hasDifferentIds()) trial.acted();
             trials.note("Last run with crashes only: " + Plural.of(issuing.trace().ofKind(distsys.trace.Kind.SYNC).size(), "sync")
                     + " for " + Plural.of(issuing.given().size(), "id") + ".");
             for (Issuing run : List.of(issuing, Issuing.of(trial, World.CLOCKS), Issuing.of(trial, World.ALL))) {
@@ -283,12 +286,12 @@ public final class UniqueIdsExercise implements Exercise {
                         + "fields."})
     @DisplayName("The machine alone decides the ids: the same run, made again, gives the same ones")
     void repeatable(Trials<Issuer> trials) {
-        trials.ifNever(GIVEN).each(trial -> {
+        trials.ifNever(DIFFERENT).each(trial -> {
             // A generator may draw a number only when its clock has been set back.
             World world = trial.length() % 2 == 0 ? World.ALL : World.CRASHES;
             var first = Issuing.of(trial, world);
             List<Event> given = first.given(), again = Issuing.again(trial, world).given();
-            if (!given.isEmpty()) trial.acted();
+            if (first.hasDifferentIds()) trial.acted();
             for (int i = 0; i < Math.min(given.size(), again.size()); i++) {
                 String id = Issuing.id(given.get(i)), other = Issuing.id(again.get(i));
                 if (id.equals(other)) continue;
