@@ -54,10 +54,17 @@ class IdleAnswersTest {
     }
 
     @Tag("slow")
+    @ParameterizedTest(name = "{0}: {1}") @DisplayName("Neither does a constant, although it satisfies some properties")
+    @CsvSource({"01-policy, Serves", "03-unique-ids, OneId", "14-detector, Suspects"})
+    void constant(String id, String name) throws ClassNotFoundException {
+        idle(id, name);
+    }
+
+    @Tag("slow")
     @ParameterizedTest(name = "{0}: {1} keeps {2}") @DisplayName("Whoever does something keeps what it is worth")
     @CsvSource({"01-policy, BrowsesOnly, browseAlways", "01-policy, NeedsAll, noOldRead oneSideWrites othersRefuse",
             "02-echo, EchoesToAnybody, answered unchanged", "02-protocol, Begins, initOnce messagesOnly",
-            "14-detector, GivesUp, steady", "14-detector, Suspects, inTime", "14-detector, Patient, takenBack withinBudget steady"})
+            "14-detector, GivesUp, steady", "14-detector, Patient, takenBack withinBudget steady"})
     void partial(String id, String name, String kept) throws ClassNotFoundException {
         Report report = graded(id, name);
         assertEquals(kept, kept(report), report::text);
@@ -102,6 +109,14 @@ class IdleAnswersTest {
 
         @Override public boolean mayServe(Op op, List<NodeId> reachable) {
             return false;
+        }
+    }
+
+    static final class Serves implements Policy {
+        Serves(List<NodeId> members) { }
+
+        @Override public boolean mayServe(Op op, List<NodeId> reachable) {
+            return true;
         }
     }
 
@@ -159,6 +174,12 @@ class IdleAnswersTest {
     static final class NoIds extends Issuer {
         @Override protected Object nextId() {
             return null;
+        }
+    }
+
+    static final class OneId extends Issuer {
+        @Override protected Object nextId() {
+            return "x";
         }
     }
 

@@ -216,7 +216,7 @@ public final class DetectorExercise implements Exercise {
                         + "and suspect whenever the silence, a long, exceeds it."})
     @DisplayName("After a crash, the process is suspected within twice the ideal timeout and half a heartbeat interval")
     void inTime(Trials<Detector> trials) {
-        trials.andOnce(Rehearsal::crashes).each(trial -> {
+        trials.ifNever("did your detector trust a process that it had just heard from").andOnce(Rehearsal::crashes).each(trial -> {
             var vigil = Vigil.of(trial);
             Witness detector = new Witness(trial, vigil.budget());
             for (Event beat : vigil.beats()) detector.heartbeat(vigil.at(beat));
@@ -224,6 +224,7 @@ public final class DetectorExercise implements Exercise {
             trial.saw("a crash");
             if (detector.suspects(vigil.after(last, vigil.limit()))) {
                 earlyCrash(vigil, new Witness(trial, vigil.budget()));
+                if (everTrusts(vigil, trial.make(vigil.budget()))) trial.acted();
                 return;
             }
             Violation found = broken("crash-noticed-too-late", "A crash is noticed too late.",
@@ -233,6 +234,15 @@ public final class DetectorExercise implements Exercise {
                     .expected("suspected", "not suspected");
             throw detector.explain(found);
         });
+    }
+
+    /** A detector that always suspects has not noticed the crash. */
+    private static boolean everTrusts(Vigil vigil, Detector detector) {
+        for (Event beat : vigil.beats()) {
+            detector.heartbeat(vigil.at(beat));
+            if (!detector.suspects(vigil.at(beat))) return true;
+        }
+        return false;
     }
 
     private static void earlyCrash(Vigil vigil, Witness detector) {
