@@ -115,6 +115,7 @@ public final class SignedExercise implements Exercise {
                         + "seal.traitors(). Attack only if attack is the only order seen."})
     @DisplayName("Loyal lieutenants do the same, whatever the commander is")
     void unite(Trials<Signer> trials) {
+        trials.untestedIf("no lieutenant retreated when ordered to, even with no traitors");
         trials.ifNever(OralExercise.NEVER_ATTACKS).andOnce(HeldBack::unite).each(trial -> {
             Story story = of(trial, false);
             if (story.outcome().attacks().size() > 1) trial.saw("two who are loyal, and a traitor who commands");
@@ -122,9 +123,15 @@ public final class SignedExercise implements Exercise {
                 throw broken("loyal-lieutenants-not-same", "Loyal lieutenants do not do the same.", who(story))
                         .expected("all loyal lieutenants do the same", told(story));
             }
-            Outcome allLoyal = SignedCouncil.hold(3, 1, List.of(), true, trial::make, trial.draws(3), _ -> { });
-            if (allLoyal.attacks().containsValue(true)) trial.acted();
+            // Lieutenants who always do the same agree without having heard anything.
+            if (isEverObeyed(trial, true)) trial.acted();
+            if (isEverObeyed(trial, false)) trial.tested();
         });
+    }
+
+    /** Whether any lieutenant follows this order when there are no traitors. */
+    private static boolean isEverObeyed(Trial<Signer> trial, boolean order) {
+        return SignedCouncil.hold(3, 1, List.of(), order, trial::make, trial.draws(3), _ -> { }).attacks().containsValue(order);
     }
 
     @Order(3)
