@@ -76,7 +76,7 @@ public final class LeaseExercise implements Exercise {
                         + "to its time. holds(now) compares with the latest such end."})
     @DisplayName("The lease holds until 0.1 s before its guaranteed end, or longer")
     void useful(Trials<Lease> trials) {
-        trials.andOnce(trial -> {
+        trials.ifNever("did holds() return false").andOnce(trial -> {
             useful(trial, Promises.many(trial));
             if (Promises.holdsAlone(trial)) return;
             trials.note("A master that is the only replica is a majority by itself, but your lease does not hold then. "
@@ -86,6 +86,7 @@ public final class LeaseExercise implements Exercise {
 
     private static void useful(Trial<Lease> trial, List<Moment> moments) {
         for (Moment moment : moments) {
+            if (!moment.holds()) trial.acted();                             // a lease that always holds is no lease
             if (moment.latest().compareTo(Promises.CAREFUL) <= 0) continue;
             trial.saw("a lease that certainly holds");
             if (moment.holds()) continue;
