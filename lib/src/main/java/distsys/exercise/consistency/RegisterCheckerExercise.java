@@ -65,6 +65,10 @@ public final class RegisterCheckerExercise implements Exercise {
 
     /** Histories of up to so many calls are asked about twice: longer ones would take time, and show no more. */
     private static final int FEW = 7;
+    /** A read of a value that was never written, and a read that misses a write. Any real attempt rejects at least one of them. */
+    private static final List<List<Call>> PLAINLY_WRONG = List.of(
+            List.of(new Call("Ann", true, 1L, 1, 2), new Call("Ann", false, 2L, 3, 4)),
+            List.of(new Call("Ann", true, 1L, 1, 2), new Call("Ann", false, null, 3, 4)));
 
     /** Enough for a checker that goes through all subsets of the calls, on the histories that have twenty. */
     @Override public long steps(Scope scope) {
@@ -87,7 +91,12 @@ public final class RegisterCheckerExercise implements Exercise {
                         + "after all choices."})
     @DisplayName("It says yes where an order explains every read")
     void right(Trials<RegisterChecker> trials) {
-        judge(trials, Subject.ANY);
+        // All of these histories are linearizable, so a checker that always says yes would pass.
+        judge(trials.ifNever("did your checker say no, even to a read of a value that was never written"), Subject.ANY);
+    }
+
+    private static boolean canSayNo(Trial<RegisterChecker> trial) {
+        return PLAINLY_WRONG.stream().anyMatch(calls -> !trial.make().linearizable(new ArrayList<>(calls)));
     }
 
     @Order(2)
@@ -159,6 +168,7 @@ public final class RegisterCheckerExercise implements Exercise {
             // Seldom twenty calls: a right checker may take time in proportion to the number of their subsets.
             int count = trial.ranges().volume("calls", 2 + draws.nextInt(3 * trial.length()), LargeHistories.MOST);
             judge(trial, LargeHistories.drawn(draws, subject, count));
+            if (subject == Subject.ANY && canSayNo(trial)) trial.acted();
         });
     }
 
