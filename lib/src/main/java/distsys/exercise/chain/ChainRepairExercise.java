@@ -66,10 +66,16 @@ import org.junit.jupiter.api.Order;
 public final class ChainRepairExercise implements Exercise {
 
     private static void onEachRun(Trials<ChainServer> trials, BiConsumer<Trial<ChainServer>, ChainRun> property) {
+        // The given code alone serves the writes that reach the last server directly, which shows nothing about the answer.
+        trials.untestedIf("no server forwarded an update that it had received, or replied to its client");
         // With hundreds of pending updates, recording the servers' fields would take most of the time.
         trials.andOnce(trial -> Script.rare(trial.draws(1)).forEach(script ->
                         property.accept(trial, new ChainRun(trial, script, trial.settings().withKeep(Settings.KEEP, false)))))
-                .each(trial -> property.accept(trial, trial.once("run", () -> new ChainRun(trial, script(trial), trial.settings()))));
+                .each(trial -> {
+                    ChainRun run = trial.once("run", () -> new ChainRun(trial, script(trial), trial.settings()));
+                    if (run.passesOnAnUpdate()) trial.tested();
+                    property.accept(trial, run);
+                });
     }
 
     private static Script script(Trial<ChainServer> trial) {

@@ -5,6 +5,7 @@ import static distsys.judge.grade.Violation.broken;
 import distsys.algo.chain.ChainServer;
 import distsys.judge.grade.Trial;
 import distsys.model.Node;
+import distsys.model.NodeId;
 import distsys.run.Settings;
 import distsys.trace.Event;
 import distsys.trace.Kind;
@@ -13,6 +14,7 @@ import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -52,6 +54,18 @@ final class ChainRun {
                     + ", which has made no request with that number.").upTo(trace, reply);
         }
         replied.putIfAbsent(request, reply);
+    }
+
+    /** Whether some server forwarded an update that it had received, or replied to its client. */
+    boolean passesOnAnUpdate() {
+        record Arrival(NodeId server, int request) {}
+        var received = new HashSet<Arrival>();                      // only looked up, never iterated
+        for (Event e : trace.events()) {
+            if (is(e, Kind.DELIVER, "Update")) received.add(new Arrival(e.node(), number(e, "request")));
+            boolean passesOn = is(e, Kind.SEND, "Update") || is(e, Kind.SEND, "Reply");
+            if (passesOn && received.contains(new Arrival(e.node(), number(e, "request")))) return true;
+        }
+        return false;
     }
 
     static boolean is(Event e, Kind kind, String type) {
