@@ -15,6 +15,7 @@ import distsys.model.Node;
 import distsys.run.Distribution;
 import distsys.run.Outcome;
 import distsys.run.Settings;
+import distsys.trace.Kind;
 import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -87,6 +88,11 @@ final class Moves {
 
     List<Buyer> buyers() {
         return outcome.nodes().stream().filter(node -> node instanceof Buyer).map(node -> (Buyer) node).toList();
+    }
+
+    /** Whether some group refused a request. Until then, every client stays with the first group. */
+    boolean redirects() {
+        return trace().ofKind(Kind.SEND).stream().anyMatch(e -> e.type().equals("NotHere"));
     }
 
     /** The first answer of a group that should not have answered; null if there is none. */

@@ -62,8 +62,10 @@ public final class ShardsExercise implements Exercise {
                         + "Install only an awaited parcel of the current configuration, and serve only what is in here."})
     @DisplayName("No shard is served by two groups")
     void one(Trials<Shards> trials) {
+        trials.untestedIf("no group ever refused a request, so no client asked a second group");
         trials.ifNever("did your groups answer while shards moved").each(trial -> {
             var run = Moves.of(trial);
+            if (run.redirects()) trial.tested();
             if (run.buyers().stream().anyMatch(buyer -> buyer.answered() > 0)) trial.acted();
             Served late = run.tooLate();
             if (late == null) return;
@@ -125,9 +127,10 @@ public final class ShardsExercise implements Exercise {
                         + "and shard. You are settled when coming and leaving are empty; shards from group 0 need no parcel."})
     @DisplayName("Every client gets its answers in the end")
     void arrives(Trials<Shards> trials) {
-        trials.andOnce(trial -> raise(Journey.of(trial).stuck())).each(trial -> {
+        trials.ifNever("did a client read what it had written").andOnce(trial -> raise(Journey.of(trial).stuck())).each(trial -> {
             var run = Moves.of(trial);
             for (Buyer buyer : run.buyers()) {
+                if (buyer.expected().equals(buyer.read())) trial.acted();
                 if (buyer.read() != null) continue;
                 throw broken("client-waits-forever", "A client waits forever.",
                         "The last configuration is from " + Times.text(run.lastChange())
