@@ -68,7 +68,8 @@ public final class ExitExercise implements Exercise {
             var load = load();
             if (Math.abs(given - load.number("net", "servers", "msgs-per-op")) < TWO_DECIMALS) return null;
             boolean all = Math.abs(given - load.number("net", "all", "msgs-per-op")) < 2 * TWO_DECIMALS;
-            return broken("wrong-number", all ? "That number includes the clients' messages." : "The load test gives another number.",
+            return broken(all ? "number-includes-clients-messages" : "load-test-gives-another-number",
+                    all ? "That number includes the clients' messages." : "The load test gives another number.",
                     String.format(Locale.ROOT, "You say %.2f messages per request.", given));
         });
     }

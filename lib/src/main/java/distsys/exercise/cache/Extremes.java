@@ -81,7 +81,8 @@ final class Extremes {
             List<Look> found = run.looks(Stage.PUT).stream().filter(l -> l.found() != null).toList();
             for (Look l : found) if (!l.isRight()) throw run.wrong("wrong-value-found", CacheExercise.WRONG, l);
             if (found.size() == ROOM) continue;
-            throw broken("wrong-size", found.size() > ROOM ? "A member holds too much." : "Entries are lost although there is room.",
+            throw broken(found.size() > ROOM ? "member-holds-too-much" : "entries-lost-although-room",
+                    found.size() > ROOM ? "A member holds too much." : "Entries are lost although there is room.",
                     "A client put " + count + " keys into a cache with a single member, asked for a key that is not there, and put the "
                             + "last key again. Then it found " + found.size() + " keys.").expected(ROOM, found.size()).in(run.trace());
         }

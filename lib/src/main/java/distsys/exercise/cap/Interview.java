@@ -64,7 +64,8 @@ final class Interview {
                 boolean served = policy.mayServe(op, List.copyOf(reachable));
                 asked++;
                 if (!judged.test(op, majority) || served == (majority || op == Op.BROWSE)) continue;
-                throw broken("wrong-service", served ? "It was served without a majority." : "It was refused although it could be served.",
+                throw broken(served ? "served-without-majority" : "refused-although-could-served",
+                        served ? "It was served without a majority." : "It was refused although it could be served.",
                         "In a cluster of " + Plural.of(size, "replica") + ", n" + self + " could reach " + count + ", itself included"
                         + (size <= SMALL ? ": " + reachable : "") + ". Its request number " + asked + " was a " + op + ".")
                         .expected(served ? "refused" : "served", served ? "served" : "refused")

@@ -185,7 +185,8 @@ public final class PolicyExercise implements Exercise {
     }
 
     private static Violation refused(Market market, Visit v, int reachable) {
-        var found = broken("not-served", v.end() == End.REFUSED ? "It was refused although it could be served." : "It was not answered.",
+        var found = broken(v.end() == End.REFUSED ? "refused-although-could-served" : "not-answered",
+                v.end() == End.REFUSED ? "It was refused although it could be served." : "It was not answered.",
                 asked(market, v, reachable))
                 .expected("served", v.end().name().toLowerCase(java.util.Locale.ROOT));
         return new VisitStory(market).decided(found, v);

@@ -35,8 +35,7 @@ final class LockSearch {
         var latency = Distribution.mixture(draws.chance(0.5) ? 1 : 0.95,
                 Distribution.exponential(Duration.ofNanos(100_000), usual),
                 Distribution.exponential(usual, Duration.ofSeconds(1)));
-        // DELAY also holds back messages of one type, and then other types overtake them.
-        FaultModel model = FaultModel.among(processes).only(Failure.PAUSE)
+        FaultModel model = FaultModel.among(processes).only(Failure.PAUSE, Failure.DELAY)
                 .recoveringWithin(RECOVERY);
         trial.underFaults(model).endingWhen(Kind.LOG, hasLeft(WISHES * processes));
         return trial.run(trial.settings().withFifo(true).withLatency(latency),

@@ -228,7 +228,9 @@ public final class AdversaryExercise implements Exercise {
 
     private static void requireOpen(Game game) {
         if (game.problem().isEmpty()) return;
-        throw game.atLastTurn(broken("outcome-settled", game.settled() == 0 ? "It gave up." : "The outcome is settled.", game.problem())
+        throw game.atLastTurn(broken(game.settled() == 0 ? "gave-up" : "outcome-settled",
+                game.settled() == 0 ? "It gave up." : "The outcome is settled.",
+                game.problem())
                 .expected("both 0 and 1 still possible", game.settled() == 0 ? -1 : values(game.settled())));
     }
 
@@ -402,7 +404,7 @@ public final class AdversaryExercise implements Exercise {
             if (truth[c] == BOTH && !exists) trial.saw("a critical configuration");
             Move move = chosen(p, c, adversary.next(c));
             if (exists == (move != null) && (move == null || truth[move.to()] == BOTH)) continue;
-            throw broken("wrong-about-moves",
+            throw broken(exists ? "move-keeps-both-values-possible" : "no-move-keeps-both-values-possible",
                     exists ? "There is a move that keeps both values possible." : "No move keeps both values possible.",
                     "next(" + c + ") in the protocol " + (told.isEmpty() ? tell(p) : told))
                     .expected(exists ? "a move that keeps both values possible" : -1, move == null ? -1 : "a move to configuration "

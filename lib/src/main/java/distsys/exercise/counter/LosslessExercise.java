@@ -222,8 +222,9 @@ public final class LosslessExercise implements Exercise {
     private static void crowd(Trial<Node<?>> trial) {
         var count = Counting.of(trial, trial.settings().withEvents(CROWD_EVENTS), CROWD, CROWD_ADDITIONS);
         if (count.isComplete()) return;
-        Violation found = broken("client-stuck",
-                count.isQuiet() ? "In a crowd, a client gives up." : "In a long run, a client gets stuck.", CROWD
+        Violation found = broken(count.isQuiet() ? "crowd-client-gives-up" : "long-run-client-gets-stuck",
+                count.isQuiet() ? "In a crowd, a client gives up." : "In a long run, a client gets stuck.",
+                CROWD
                 + " clients compete, so they are refused often and use many tickets. No message is lost, but in the end "
                 + count.missing() + ".").expected(inStore(count.wanted()), count.value());
         throw ClientStory.ofLongRun(found, count);

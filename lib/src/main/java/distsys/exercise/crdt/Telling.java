@@ -112,8 +112,9 @@ final class Telling {
     }
 
     static Violation wrong(NodeId who, String what, int shown, long right) {
-        return broken("wrong-count",
-                shown < right ? "Something is not counted." : "Something is counted twice.", "The copy of " + who + " shows " + shown
+        return broken(shown < right ? "something-not-counted" : "something-counted-twice",
+                shown < right ? "Something is not counted." : "Something is counted twice.",
+                "The copy of " + who + " shows " + shown
                 + ". " + what + " Everything that it has added or heard of comes to " + right + ".").expected(right, shown);
     }
 }

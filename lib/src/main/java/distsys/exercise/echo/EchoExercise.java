@@ -100,8 +100,9 @@ public final class EchoExercise implements Exercise {
                 trial.acted();
                 if (sent.to().equals(x.client()) && sent.equals(x.sent().getFirst())) continue;
                 boolean other = !sent.to().equals(x.client());
-                var found = run.broken("wrong-recipient",
-                        other ? "The wrong client is answered." : "A request is answered twice.", x.client() + " sent "
+                var found = run.broken(other ? "wrong-client-answered" : "request-answered-twice",
+                        other ? "The wrong client is answered." : "A request is answered twice.",
+                        x.client() + " sent "
                         + x.request().payload() + ", which arrived at " + Times.text(x.request().time()) + ", and the server sent "
                         + sent.payload() + " to " + sent.to() + (other ? "." : " once more."))
                         .expected("one message, to " + x.client(), x.sent().size() == 1 ? "one, to " + sent.to() : x.sent().size()
@@ -136,8 +137,9 @@ public final class EchoExercise implements Exercise {
                 trial.acted();
                 Integer named = Echoing.named(sent);
                 if (named != null && named == x.number()) continue;
-                var found = run.broken("wrong-response",
-                        named == null ? "That is no EchoOk." : "The response names another request.", x.client() + " sent "
+                var found = run.broken(named == null ? "no-echo-ok" : "response-names-another-request",
+                        named == null ? "That is no EchoOk." : "The response names another request.",
+                        x.client() + " sent "
                         + x.request().payload() + " and got " + sent.payload() + ".")
                         .expected("inReplyTo " + x.number(), named == null ? run.quoted(sent.payload()) : "inReplyTo " + named);
                 throw new EchoStory(run).wrong(found, x, sent, "The client waits for an EchoOk with inReplyTo=" + x.number() + ".");

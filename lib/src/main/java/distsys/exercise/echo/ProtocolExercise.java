@@ -114,8 +114,9 @@ public final class ProtocolExercise implements Exercise {
             if (r.sort != Sort.INIT && r.sort != Sort.INIT_AGAIN) continue;
             boolean welcome = r.answers.stream().anyMatch(e -> e.type().equals("init_ok"));
             if (welcome == (r.sort == Sort.INIT)) continue;
-            throw broken("wrong-init-reply",
-                    welcome ? "A second init is answered with init_ok." : "The first init is not answered with init_ok.", r
+            throw broken(welcome ? "second-init-answered-with-init-ok" : "first-init-not-answered",
+                    welcome ? "A second init is answered with init_ok." : "The first init is not answered with init_ok.",
+                    r
                     + (welcome ? " came when the node already had its name." : " is the first message that the node gets."))
                     .expected(welcome ? "an error" : "init_ok", welcome ? "init_ok" : r.answers.isEmpty() ? "no response"
                     : r.answers.getFirst().type()).in(run.trace(), r.heard);
@@ -173,8 +174,9 @@ public final class ProtocolExercise implements Exercise {
                     .upTo(run.trace(), a.said());
         }
         for (Request r : run.requests()) {
-            if (r.answers.size() != 1) throw broken("not-answered-once", r.answers.isEmpty() ? "A request is not answered."
-                    : "A request is answered twice.", r + " got " + Plural.of(r.answers.size(), "response") + ".")
+            if (r.answers.size() != 1) throw broken(r.answers.isEmpty() ? "request-not-answered" : "request-answered-twice",
+                    r.answers.isEmpty() ? "A request is not answered." : "A request is answered twice.",
+                    r + " got " + Plural.of(r.answers.size(), "response") + ".")
                     .expected("one response", r.answers.size()).in(run.trace(), r.answers.isEmpty() ? r.due : r.answeredAt.get(1));
             Envelope e = r.answers.getFirst();
             if (r.sort != Sort.ECHO || e.type().equals("echo_ok") && e.body().containsKey("echo")

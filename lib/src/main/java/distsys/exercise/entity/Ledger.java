@@ -120,12 +120,15 @@ final class Ledger {
                     "Order " + order + " had been cancelled. At " + at + " its reservation came"
                     + (before == null ? "" : " again") + ", and reserve(…) returned true." + move());
         } else if (before != null && own.containsKey(order)) {
-            wrong = broken("answer-changed", yes ? "No became yes." : "Yes became no.", "Order " + order + " wanted " + wanted + ", and at "
+            wrong = broken(yes ? "no-became-yes" : "yes-became",
+                    yes ? "No became yes." : "Yes became no.",
+                    "Order " + order + " wanted " + wanted + ", and at "
                     + Times.text(before.time()) + " reserve(…) returned " + !yes + ". At " + at + " the same order asked again, and got "
                     + yes + "." + move());
         } else {
-            wrong = broken("wrong-decision",
-                    yes ? "More was promised than there is." : "An order was refused without need.", "Order " + order + " wanted "
+            wrong = broken(yes ? "more-promised" : "order-refused-without-need",
+                    yes ? "More was promised than there is." : "An order was refused without need.",
+                    "Order " + order + " wanted "
                     + wanted + " at " + at + ", when " + free(own) + " were free, and reserve(…) returned " + yes + "." + move());
         }
         return withRequests(wrong.expected(!yes, yes), answer, own.containsKey(order) ? order : null);

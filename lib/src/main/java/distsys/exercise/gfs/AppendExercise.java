@@ -153,8 +153,9 @@ public final class AppendExercise implements Exercise {
         for (Attempt a : run.attempts) {
             if (a.answers().size() != 1) {
                 boolean none = a.answers().isEmpty();
-                var wrong = broken("not-answered-once",
-                        none ? "A client waits forever." : "A client got two answers.", a.client() + " asked " + a.primary()
+                var wrong = broken(none ? "client-waits-forever" : "client-got-two-answers",
+                        none ? "A client waits forever." : "A client got two answers.",
+                        a.client() + " asked " + a.primary()
                         + " at " + Times.text(a.at()) + " to append " + a.data().name() + (none ? ", and never got an answer."
                         : ", and got " + a.answers().getFirst().message() + ", then " + a.answers().get(1).message() + "."))
                         .upTo(run.trace, run.trace.lastBy((none ? a.at().plus(SOON.multipliedBy(2)) : a.answers().get(1).at())

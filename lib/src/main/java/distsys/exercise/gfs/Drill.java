@@ -226,8 +226,9 @@ final class Drill {
         for (Expected each : expected) {
             List<Object> answers = answers(each).stream().map(Heard::answer).toList();
             if (answers.equals(List.of(each.answer))) continue;
-            var wrong = broken("wrong-answer",
-                    answers.isEmpty() ? "A client waits forever." : "The answer is wrong.", asked(each) + " " + circumstances)
+            var wrong = broken(answers.isEmpty() ? "client-waits-forever" : "answer-wrong",
+                    answers.isEmpty() ? "A client waits forever." : "The answer is wrong.",
+                    asked(each) + " " + circumstances)
                     .expected(each.answer, answers.isEmpty() ? "no answer" : answers).in(trace);
             wrong = story(each).answered(wrong, answers.size(), "The client expected one answer: " + words(each.answer) + ".");
             boolean isTested = tested.isInstance(each.answer) || answers.stream().anyMatch(tested::isInstance);

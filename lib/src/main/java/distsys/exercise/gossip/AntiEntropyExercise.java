@@ -126,7 +126,8 @@ public final class AntiEntropyExercise implements Exercise {
         }).each(trial -> {
             var met = Encounter.of(trial);
             if (!met.happened()) {
-                throw broken("wrong-peer", met.calledItself() ? "Your node calls itself." : "Your node calls no other node.",
+                throw broken(met.calledItself() ? "node-calls-itself" : "node-calls-no-other-node",
+                        met.calledItself() ? "Your node calls itself." : "Your node calls no other node.",
                         "In 2.9 s it did not send its only peer a Digest.").expected("a Digest every second", "none").in(met.trace())
                         .overdue(0, Duration.ofMillis(2_900).toNanos(), "n0 sent n1 no Digest");
             }

@@ -181,7 +181,8 @@ final class Drill {
             for (NodeId other : trace.nodes()) {
                 boolean isCalled = calls.stream().anyMatch(e -> e.node().equals(node) && e.to().equals(other));
                 if (isCalled != node.equals(other)) continue;
-                var wrong = broken("wrong-peer", isCalled ? "Your node calls itself." : "A node is never called.",
+                var wrong = broken(isCalled ? "node-calls-itself" : "node-never-called",
+                        isCalled ? "Your node calls itself." : "A node is never called.",
                         FEW + " nodes ran for " + ROUNDS + " s, and "
                         + node + (isCalled ? " sent itself a Digest." : " never sent " + other + " a Digest.")).in(trace)
                         .expected("calls to all other nodes", (isCalled ? "a call to " : "no call to ") + other);

@@ -82,7 +82,8 @@ final class Audit {
             Write got = answers.next().write();
             if (Objects.equals(got, request.expected)) continue;
             boolean early = got != null && (request.expected == null || got.transaction() > request.expected.transaction());
-            Violation wrong = broken("wrong-visibility", early ? "A write was shown too early." : "A read missed the write that was due.",
+            Violation wrong = broken(early ? "write-shown-too-early" : "read-missed-write-due",
+                    early ? "A write was shown too early." : "A read missed the write that was due.",
                     asked + request.reason).expected(words(request.expected), words(got)).upTo(trace, replies.getFirst());
             throw Pages.withArrivals(wrong, replies.getFirst(), NodeId.of(request.server), _ -> true);
         }

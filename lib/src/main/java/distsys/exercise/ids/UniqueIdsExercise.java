@@ -145,7 +145,7 @@ public final class UniqueIdsExercise implements Exercise {
         Issuing.Twice twice = issuing.twiceByOne();
         if (twice == null) return;
         int first = issuing.idsOfLife(twice.first()), second = issuing.idsOfLife(twice.second());
-        var found = broken("ids-repeated",
+        var found = broken(first == second ? "two-lives-machine-gave-out" : "one-life-ran-into-ids-another",
                 first == second ? "Two lives of a machine gave out the same ids." : "One life ran into the ids of another.",
                 twice.second().node() + " gave out " + twice.id() + " at " + Times.text(twice.first().time()) + ", as id number " + first
                 + " after start number " + issuing.starts(twice.first()) + ", and again at " + Times.text(twice.second().time())

@@ -408,8 +408,9 @@ public final class MasterExercise implements Exercise {
         Duration finished = shift.finished();
         if (finished == null || finished.compareTo(by) > 0) {
             String said = finished == null ? "never said" : "said only at " + Times.text(finished);
-            var wrong = broken("job-not-finished",
-                    finished == null ? "The job does not end." : "The job takes too long.", "By " + Times.text(by)
+            var wrong = broken(finished == null ? "job-not-end" : "job-takes-too-long",
+                    finished == null ? "The job does not end." : "The job takes too long.",
+                    "By " + Times.text(by)
                     + " the result should be complete; the master " + said + " that it is.")
                     .expected("Finished by " + Times.text(by), finished == null ? "no Finished" : Times.text(finished))
                     .in(shift.trace());

@@ -244,8 +244,9 @@ public final class RetryBudgetExercise implements Exercise {
     static void judge(boolean admitted, int ahead, long service, long left) {
         long needed = (ahead + 1) * service;
         if (admitted == needed <= left) return;
-        throw broken("wrong-admission",
-                admitted ? "The server does useless work." : "The server refuses useful work.", "admit(" + ahead + ", " + service
+        throw broken(admitted ? "server-useless-work" : "server-refuses-useful-work",
+                admitted ? "The server does useless work." : "The server refuses useful work.",
+                "admit(" + ahead + ", " + service
                 + ", " + left + ") returned " + admitted + ". This query would be finished in " + needed + " ms, and its deadline "
                 + (left < 0 ? "passed " + -left + " ms ago." : "is in " + left + " ms."))
                 .expected(!admitted, admitted);

@@ -207,7 +207,8 @@ public final class PaxosExercise implements Exercise {
             if (claim.backed() && claim.proposed()) continue;
             String why = claim.proposed() ? "no majority had accepted it in one ballot"
                     : "propose(…) had not been called with it on any server";
-            throw PaxosStory.of(broken("unbacked-claim", claim.proposed() ? "That was not chosen." : "That was not proposed.",
+            throw PaxosStory.of(broken(claim.proposed() ? "not-chosen" : "not-proposed",
+                    claim.proposed() ? "That was not chosen." : "That was not proposed.",
                     "At " + claim.deed().told() + ". By then, " + why + "."), synod.trace, claim.deed().event());
         }
     }

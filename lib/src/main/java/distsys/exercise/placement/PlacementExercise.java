@@ -183,8 +183,9 @@ public final class PlacementExercise implements Exercise {
         trial.illustrate(() -> replies(sites, leader, followers, said));
         if (tooShort ? said >= right : said <= right) return;
         String trips = followers.stream().map(f -> sites.roundTrip(leader, f) + " ms").collect(Collectors.joining(", "));
-        throw broken("wrong-commit-time",
-                tooShort ? "The write is not committed yet." : "The write was committed earlier.", "There are " + servers(trial)
+        throw broken(tooShort ? "write-not-committed-yet" : "write-committed-earlier",
+                tooShort ? "The write is not committed yet." : "The write was committed earlier.",
+                "There are " + servers(trial)
                 + " servers. The round trips from the leader to its followers take " + trips + ".").expected(right + " ms", said + " ms");
     }
 

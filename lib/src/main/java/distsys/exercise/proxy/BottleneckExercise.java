@@ -80,8 +80,9 @@ public final class BottleneckExercise implements Exercise {
         }
         String work = text(" At your rate, each read disk gets %,.0f ms of work a second", got * readDisk)
                 + (uploaders == 0 ? ", including the uploads." : text(", and each upload disk %,.0f ms.", got * uploadDisk));
-        throw broken("wrong-capacity",
-                got > capacity ? "The bottleneck cannot keep up." : "Every disk still has time to spare.", site + work)
+        throw broken(got > capacity ? "bottleneck-cannot-keep-up" : "every-disk-still-time-spare",
+                got > capacity ? "The bottleneck cannot keep up." : "Every disk still has time to spare.",
+                site + work)
                 .expected(expected, text("%,.1f", got));
     }
 

@@ -129,8 +129,9 @@ final class Proxied {
         }
         if (response == null || response.seq() < ask.seq()) {
             boolean isGone = value.equals(GONE);
-            return broken("stale-answer",
-                    isGone ? "An old failure." : "An old picture.", at + "answered " + answer.to() + "'s request for \"" + key
+            return broken(isGone ? "old-failure" : "old-picture",
+                    isGone ? "An old failure." : "An old picture.",
+                    at + "answered " + answer.to() + "'s request for \"" + key
                     + "\" with " + (isGone ? "null" : "a picture") + ", but the store had sent nothing since the request arrived at "
                     + Times.text(ask.time()) + ".").upTo(trace, ask, answer);
         }
@@ -143,8 +144,9 @@ final class Proxied {
     /** Whoever waited when the store failed has been told before the next message arrives. */
     private void told() {
         if (!failed.isEmpty() && unanswered == null) {
-            unanswered = broken("failure-not-passed-on",
-                    triesAgain ? "The proxy tries again instead of passing on a failure." : "A failure is not passed on.", "At "
+            unanswered = broken(triesAgain ? "proxy-tries-again-instead-passing-failure" : "failure-not-passed",
+                    triesAgain ? "The proxy tries again instead of passing on a failure." : "A failure is not passed on.",
+                    "At "
                     + Times.text(failure.time()) + " the store failed to send \"" + failure.message().text("key") + "\". " + failed.first()
                     + " was waiting for it, and the proxy did not tell it.").upTo(trace, failure);
         }

@@ -114,7 +114,9 @@ public final class VoteExercise implements Exercise {
         judge(trials, v -> {
             int later = Math.max(v.mine().term(), v.asked().term());
             if (v.next().term() == later) return null;
-            return broken("wrong-term", v.next().term() < later ? "The server is not in the later term." : "The term is wrong.", v.words())
+            return broken(v.next().term() < later ? "server-not-later-term" : "term-wrong",
+                    v.next().term() < later ? "The server is not in the later term." : "The term is wrong.",
+                    v.words())
                     .expected("term " + later, "term " + v.next().term());
         });
     }

@@ -136,7 +136,9 @@ final class Claims {
             String detail = "%s leads term %d since %s, and at %s %s wins the same term.".formatted(before.who(), led.term(),
                     at(before.at()),
                     at(led.at()), isSame ? "it" : led.who());
-            throw shown("two-winners", isSame ? "A term is won twice." : "Two leaders in one term.", detail, run, before.at(), led.at())
+            throw shown(isSame ? "term-won-twice" : "two-leaders-one-term",
+                    isSame ? "A term is won twice." : "Two leaders in one term.",
+                    detail, run, before.at(), led.at())
                     .because(before.at(), before.who() + " won term " + led.term() + ".")
                     .because(led.at(), led.who() + " won the same term.");
         }
@@ -183,7 +185,8 @@ final class Claims {
             }
             int last = applied.getOrDefault(new Life(c.who(), c.life()), 0);
             if (c.index() != last + 1) {
-                throw shown("out-of-order", c.index() <= last ? "A command is applied twice." : "A command is left out.",
+                throw shown(c.index() <= last ? "command-applied-twice" : "command-left-out",
+                        c.index() <= last ? "A command is applied twice." : "A command is left out.",
                         "At %s %s committed index %d, when the next index for its service was %d."
                                 .formatted(at(c.at()), c.who(), c.index(), last + 1), run, c.at())
                         .expected("index " + (last + 1), "index " + c.index()).because(lastCommit(run, c.at()), "")

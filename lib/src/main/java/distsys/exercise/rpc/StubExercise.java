@@ -136,7 +136,9 @@ public final class StubExercise implements Exercise {
         judge(trials, (_, run) -> {
             for (Served served : run) {
                 if (served.isRight()) continue;
-                throw wrong("wrong-answer", served.waits() ? "That is not the answer." : "The client already has that answer.", served, run)
+                throw wrong(served.waits() ? "not-answer" : "client-already-answer",
+                        served.waits() ? "That is not the answer." : "The client already has that answer.",
+                        served, run)
                         .becauseOfCall(served.call(), "The result should be: " + served.expected() + ".")
                         .expected(served.expected(), served.answer());
             }

@@ -102,7 +102,7 @@ record StubScenario(boolean forgets, List<List<Integer>> schedules, List<Fault> 
             remarks.add((isNew ? "A new request." : isLate ? "A late copy: its client already has the response." : "A retry.")
                     + (request.heard() == 0 ? "" : " It acknowledges the responses up to " + request.heard() + "."));
             if (calls != due) {
-                mistake = broken("not-carried-out-once",
+                mistake = broken(calls > due ? "request-carried-out-twice" : "new-request-not-carried-out",
                         calls > due ? "A request is carried out twice." : "A new request is not carried out.",
                         situation + (number == RETURNS_NULL ? " Its work returns null." : ""))
                         .expected(Plural.of(due, "call") + " of work.get()", calls);
@@ -118,7 +118,9 @@ record StubScenario(boolean forgets, List<List<Integer>> schedules, List<Fault> 
             int needed = heard.entrySet().stream().mapToInt(e -> results.get(e.getKey()).tailMap(e.getValue(), false).size()).sum();
             int remembered = stub.remembered();
             if (remembered == needed) return;
-            mistake = broken("wrong-memory", remembered > needed ? "Too much is remembered." : "remembered() is too small.", situation)
+            mistake = broken(remembered > needed ? "too-much-remembered" : "remembered-too-small",
+                    remembered > needed ? "Too much is remembered." : "remembered() is too small.",
+                    situation)
                     .expected(Plural.of(needed, "response") + " that the clients can ask for again", remembered);
         }
 

@@ -288,8 +288,9 @@ public final class SchemaExercise implements Exercise {
             if (known == null || known.equals(right)) continue;
             boolean isOld = !right.columns().equals(known.columns());
             if (!isOld && !exactly) continue;
-            throw broken("wrong-definition",
-                    isOld ? "An earlier definition stays." : "Its version or its server is wrong.", asked.node() + " knew "
+            throw broken(isOld ? "earlier-definition-stays" : "version-or-server-wrong",
+                    isOld ? "An earlier definition stays." : "Its version or its server is wrong.",
+                    asked.node() + " knew "
                     + words(old) + ", the only definition so far. At " + Times.text(asked.time()) + " a client asked it for \""
                     + Defining.SECOND + "\". At the end " + run.server(i) + " has " + words(known) + ".")
                     .expected(words(right), words(known)).in(run.trace(), asked);

@@ -59,7 +59,8 @@ public final class SnapshotExercise implements Exercise {
             if (picture.balances() < all) trial.saw("money in flight");
             if (picture.asked() > 1) trial.saw("several requests for a snapshot");
             if (total == all) return;
-            throw broken("wrong-total", total < all ? "Money is missing in the snapshot." : "There is too much money in the snapshot.",
+            throw broken(total < all ? "money-missing-snapshot" : "too-much-money-snapshot",
+                    total < all ? "Money is missing in the snapshot." : "There is too much money in the snapshot.",
                     "The bank has " + picture.nodes().size() + " branches with 100 crowns each. They recorded " + picture.balances()
                     + " crowns of their own, and " + (total - picture.balances()) + " in flight.")
                     .expected(all + " crowns", total + " crowns").in(picture.trace());
@@ -142,8 +143,9 @@ public final class SnapshotExercise implements Exercise {
         for (NodeId branch : picture.nodes()) {
             int times = picture.finished(branch);
             if (times != 1) {
-                throw broken("not-finished-once",
-                        times == 0 ? "A branch never finishes." : "A branch finishes more than once.", "At the end of the run, "
+                throw broken(times == 0 ? "branch-never-finishes" : "branch-finishes-more-than-once",
+                        times == 0 ? "A branch never finishes." : "A branch finishes more than once.",
+                        "At the end of the run, "
                         + branch + (times == 0 ? " has not called finish()." : " has called finish() " + times + " times."))
                         .expected("once", times == 0 ? "never" : times + " times").in(picture.trace());
             }

@@ -117,7 +117,9 @@ public final class HedgeExercise implements Exercise {
             Event second = c.to(c.second());
             if (second != null && second.time() <= due) continue;
             boolean again = second == null && c.sent().size() > 1;
-            throw broken("not-hedged", again ? "A read went to the same server twice." : "A read waited for one server only.", c.first()
+            throw broken(again ? "read-went-same-server-twice" : "read-waited-one-server-only",
+                    again ? "A read went to the same server twice." : "A read waited for one server only.",
+                    c.first()
                     + " was asked for " + c.name() + " at " + Times.text(c.at()) + " and had not answered at " + Times.text(due)
                     + "; its second server, " + c.second() + ", was " + (second == null ? "never asked." : "asked at "
                     + Times.text(second.time()) + ".")).upTo(rush.trace(), rush.trace().lastBy(due));

@@ -49,9 +49,9 @@ final class Outcomes {
         return place;
     }
 
-    /** The numbers in what it got, in whatever order. Without a run, only the detail has the case's numbers. */
+    /** The numbers that it names, in whatever order. Further lines of the detail only retell the run. */
     private static long values(Violation broken) {
-        String text = broken.trace() == null ? broken.detail() + " " + broken.got() : broken.got();
+        String text = broken.detail().lines().findFirst().orElse("") + " " + broken.got();
         return NUMBER.matcher(text).results().map(MatchResult::group).distinct().mapToLong(number -> Keyed.mix(number.hashCode())).sum();
     }
 

@@ -36,6 +36,7 @@ final class Chain implements FaultSource {
     private final Keyed draws;
     private final long seed, longSteps;
     private final List<Long> requests = new ArrayList<>();
+    private boolean isFifo;
     private Controls run;
     private FaultModel model;
     private OpenFaults faults;
@@ -63,6 +64,7 @@ final class Chain implements FaultSource {
     }
 
     @Override public Settings applyTo(Settings own, FaultModel ofRun) {
+        isFifo = own.fifo();
         Settings quick = own.withKeep(own.keep(), false).withStrict(false);
         return FaultScript.withRoom(quick, longSteps + Tactic.SIEGE.mostSteps).withSeed(seed)
                 .withUntil(null);
@@ -90,7 +92,7 @@ final class Chain implements FaultSource {
         style = Style.draw(draws, model, searcher.timeScales | run.timeScales(), longSteps > 0,
                 searcher.isShortLived());
         mostSteps = longSteps + style.tactic().mostSteps;
-        moves = new Moves(draws, model, style, aim, faults);
+        moves = new Moves(draws, model, style, aim, faults, isFifo);
         if (style.load() > 0) planRequest(0);
         await(Trigger.draw(draws, style, searcher.signals, 0, 0));
     }

@@ -22,9 +22,11 @@ final class Moves {
     private final Aim aim;
     private final OpenFaults faults;
     private final List<Integer> network;
+    private final boolean isFifo;
     private List<Open> split = List.of();
 
-    Moves(Draws draws, FaultModel model, Style style, Aim aim, OpenFaults faults) {
+    Moves(Draws draws, FaultModel model, Style style, Aim aim, OpenFaults faults, boolean isFifo) {
+        this.isFifo = isFifo;
         this.draws = draws;
         this.model = model;
         this.style = style;
@@ -124,7 +126,9 @@ final class Moves {
         int reach = draws.nextInt(5);
         List<Integer> from = reach == 0 ? without(network, List.of(receiver)) : List.of(sender);
         List<Integer> to = reach == 1 ? without(network, List.of(sender)) : List.of(receiver);
-        String type = isAimed && draws.chance(0.85) ? aim.type() : null;
+        // On a FIFO link, messages of other types must not overtake those that are held.
+        boolean hasType = isAimed && draws.chance(0.85) && !(isFifo && move == Move.HOLD);
+        String type = hasType ? aim.type() : null;
         Shape shape = switch (move) {
             case DROP -> (at, until) -> new Fault.Drop(at, until, from, to, type);
             case HOLD -> (at, until) -> new Fault.Hold(at, until, from, to, type);
