@@ -532,12 +532,14 @@ public final class Cluster<N extends Node<?>> {
      *
      * @param goal  what must come true in the end, such as {@code "all have decided"}
      * @param isMet is asked after each event once the faults have ended, and sees every node, clients included
+     * @throws IllegalStateException if the cluster has faults or an end of its own
      */
     public FaultSearch<N> searchFaults(String goal, Predicate<? super List<N>> isMet) {
         Objects.requireNonNull(isMet, "searchFaults(goal, …) needs to know when the goal is met: nodes -> …");
-        if (!supervision().aimed().isEmpty() || wanted.over() != null) {
-            throw new IllegalStateException("searchFaults(…) chooses the faults and the end of each run itself; leave out"
-                    + " until(nodes -> …) and the faults that are aimed at a role");
+        boolean hasFaults = !settings.faults().isEmpty() || drawn != DeferredFaults.NONE || !wanted.aimed().isEmpty();
+        if (hasFaults || wanted.over() != null || settings.until() != null) {
+            throw new IllegalStateException("searchFaults(…) chooses the faults and the end of each run itself; leave out "
+                    + (hasFaults ? "the cluster's own faults" : "until(…)"));
         }
         return new FaultSearch<>(this, goal, isMet, FaultModel.among(splits().servers()), FaultSearch.STEPS);
     }
@@ -546,15 +548,11 @@ public final class Cluster<N extends Node<?>> {
         return settings.seed();
     }
 
-    /** These faults come after those that are drawn for the seed, as they do in {@link #underFaults}. */
-    Cluster<N> faultsLast(List<Fault> last) {
-        return drawn == DeferredFaults.NONE ? faults(last) : faults(_ -> last);
-    }
-
-    /** One run of a search, which has {@code steps} for its recovery. */
-    Outcome<N> underFaults(FaultSource faults, FaultModel model, long steps, Predicate<List<N>> isMet) {
-        Settings own = seed(faults.runSeed()).planned().withEvents(steps).withKeep(Settings.KEEP, false).withStrict(false);
-        var simulation = new Simulation<N>(faults.applyTo(own, model), ids(), factories, wanted);
+    /** One run of a search. It has no probes, which would take millions of samples in an outage of hours. */
+    Outcome<N> underFaults(FaultSource faults, FaultModel model, Predicate<List<N>> isMet) {
+        Settings own = planned().withKeep(Settings.KEEP, false).withStrict(false);
+        var claims = new Supervision<N>(List.of(), wanted.always(), List.of(), null);
+        var simulation = new Simulation<N>(faults.applyTo(own, model), ids(), factories, claims);
         var controls = new Controls(simulation);
         controls.deferText();
         faults.attach(controls, model, isHealed -> isHealed && isMet.test(Controls.instances(simulation)));

@@ -4,12 +4,14 @@ import distsys.model.Node;
 import distsys.run.Fault;
 import distsys.run.FaultModel;
 import distsys.run.Outcome;
+import distsys.run.Outcome.Ending;
 import distsys.run.Prints;
 import distsys.run.Supervision;
 import distsys.run.search.FaultScript;
 import distsys.run.search.FaultSource;
 import distsys.run.search.FaultWords;
 import distsys.run.search.ScriptShrinker;
+import distsys.run.search.ScriptShrinker.Replayed;
 import distsys.run.search.Searcher;
 import distsys.see.Shown;
 import distsys.trace.Plural;
@@ -27,9 +29,9 @@ import java.util.function.Predicate;
 public final class FaultSearch<N extends Node<?>> implements Shown {
 
     static final long STEPS = 500_000;
-    /** In a run, how many steps the recovery may take. */
-    private static final long RECOVERY_STEPS = 50_000;
-    private static final String NO_PROGRESS = "no progress";
+
+    /** @param failure its kind; null if the run has met the goal */
+    private record Tried(String failure, long events) {}
 
     private final Cluster<N> cluster;
     private final String goal;
@@ -72,7 +74,7 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
         return found != null;
     }
 
-    /** The faults that the failure needs, as a plan for {@link Cluster#faults}; else empty. */
+    /** The faults that the failure needs, on the seed of its {@link #run}; else empty. */
     public List<Fault> faults() {
         return failed() ? found.faults() : List.of();
     }
@@ -86,7 +88,7 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
         if (!failed()) throw new IllegalStateException("no run has failed; ask failed() first");
         if (run == null) {
             Duration end = Duration.ofNanos(found.healed()).plus(model.recovery());
-            run = cluster.seed(found.runSeed()).faultsLast(found.faults()).until(end).run();
+            run = cluster.seed(found.runSeed()).faults(found.faults()).until(end).run();
         }
         return run;
     }
@@ -102,32 +104,41 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
         var started = new Searcher(cluster.ownSeed(), steps, steps / 5);
         try (var _ = Prints.leftOut("while faults were tried")) {
             for (FaultSource faults = started.next(); faults != null; faults = started.next()) {
-                String kind = kindOfFailure(faults);
-                if (kind == null || !kind.equals(kindOfFailure(faults.script()))) continue;
-                found = ScriptShrinker.shrink(faults.script(), less -> kind.equals(kindOfFailure(less)));
+                String kind = tryOut(faults).failure();
+                if (kind == null || !kind.equals(tryOut(faults.script()).failure())) continue;
+                found = ScriptShrinker.shrink(faults.script(), smaller -> {
+                    Tried again = tryOut(smaller);
+                    return new Replayed(kind.equals(again.failure()), again.events());
+                });
                 break;
             }
         }
         searcher = started;
     }
 
-    /** Makes the run. Null if it has met the goal. */
-    private String kindOfFailure(FaultSource faults) {
+    private Tried tryOut(FaultSource faults) {
         boolean[] hasRecovered = {false};
-        Outcome<N> outcome = cluster.underFaults(faults, model, RECOVERY_STEPS, nodes -> {
+        Outcome<N> outcome = cluster.underFaults(faults, model, nodes -> {
             hasRecovered[0] = isMet.test(nodes);
             return hasRecovered[0];
         });
-        if (outcome.failure() == null) return hasRecovered[0] ? null : NO_PROGRESS;
-        Throwable cause = outcome.failure().cause();
+        return new Tried(hasRecovered[0] && outcome.failure() == null ? null : kindOf(outcome),
+                outcome.trace().total());
+    }
+
+    private static String kindOf(Outcome<?> failed) {
+        if (failed.failure() == null) return failed.ending() == Ending.BUDGET ? "flood" : "late";
+        Throwable cause = failed.failure().cause();
         return cause instanceof Supervision.Violated broken ? "always " + broken.claim()
-                : cause == null ? outcome.failure().sentence() : cause.getClass().getName();
+                : cause == null ? failed.failure().sentence() : cause.getClass().getName();
     }
 
     private String failure() {
-        String what = run().failed() ? run().failure()
-                : "“" + goal + "” did not come true within " + Times.text(model.recovery())
+        String limit = run().isCutShort()
+                ? "before the run had used up its events; allow more with .events(n)."
+                : "within " + Times.text(model.recovery())
                         + (faults().isEmpty() ? "." : " after the last fault.");
+        String what = run().failed() ? run().failure() : "“" + goal + "” did not come true " + limit;
         long end = run().failed() ? run().trace().end() : Long.MAX_VALUE;
         List<String> told = FaultWords.of(faults().stream()
                 .filter(fault -> fault.at().toNanos() <= end).toList(), cluster.ids());

@@ -9,7 +9,9 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class LauncherWatch {
 
-    private static final long INTERVAL_NANOS = Duration.ofSeconds(2).toNanos();
+    private static final long INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
+    /** A cell that keeps taking and freeing the last file descriptor can fool one look. */
+    private static final int LOOKS = 3;
 
     private LauncherWatch() {}
 
@@ -19,7 +21,7 @@ final class LauncherWatch {
         if (launcher == null || !isChildOf(launcher)) return;
         // Not ProcessHandle.onExit, for which a launcher that nobody has reaped is still alive.
         Thread.ofPlatform().daemon().name("watching the launcher").start(() -> {
-            while (!isOrphanOf(launcher)) {
+            for (int inRow = 0; inRow < LOOKS; inRow = isOrphanOf(launcher) ? inRow + 1 : 0) {
                 // After a cell has interrupted every thread, parking would return at once.
                 Thread.interrupted();
                 LockSupport.parkNanos(INTERVAL_NANOS);
@@ -31,9 +33,8 @@ final class LauncherWatch {
     /** False if we cannot tell, because a cell has used up the heap or the file descriptors. */
     private static boolean isOrphanOf(String pid) {
         try {
-            // Without a free descriptor, /proc shows no process at all, not even this one. A cell
-            // may free one between two questions, so the first is asked again.
-            return !isChildOf(pid) && canSeeProcesses() && !isChildOf(pid);
+            // Without a free descriptor, /proc shows no process at all, not even this one.
+            return !isChildOf(pid) && canSeeProcesses();
         } catch (OutOfMemoryError full) {
             return false;
         }

@@ -10,6 +10,7 @@ import distsys.judge.grade.Trial;
 import distsys.model.Draws;
 import distsys.model.Node;
 import distsys.run.FaultModel;
+import distsys.run.Settings;
 import distsys.trace.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,12 +51,13 @@ final class StoreSearch {
                 .timingOutAfter(ELECTION_TIMEOUT).recoveringWithin(RECOVERY);
         trial.underFaults(model)
                 .endingWhen(Kind.FIRE, _ -> customers.stream().allMatch(Customer::isServed));
-        var run = new Serving(trial, servers, trial.settings().withLatency(Latencies.draw(draws)),
-                errands, customer -> {
-                    if (stutters) customer.stutter();
-                    customer.finishAfter(trial::healed);
-                    customers.add(customer);
-                });
+        // Enough events for a whole recovery, even if the answer ticks every millisecond.
+        Settings settings = trial.settings().withLatency(Latencies.draw(draws)).withEvents(70_000);
+        var run = new Serving(trial, servers, settings, errands, customer -> {
+            if (stutters) customer.stutter();
+            customer.finishAfter(trial::healed);
+            customers.add(customer);
+        });
         return run.healedAt(trial.healed());
     }
 

@@ -20,6 +20,7 @@ import distsys.trace.Times;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -33,6 +34,8 @@ final class RaftSearch {
     /** Part A cannot ask for notes, so most of its runs use all of their time. */
     private static final Duration ELECTION = Duration.ofSeconds(3);
     private static final Duration TIMEOUT = Duration.ofMillis(270);
+    /** Messages in a recovery: a right answer needs a few hundred. */
+    private static final int FLOOD = 10_000;
 
     final Seen run;
     private final Trial<Node<?>> trial;
@@ -133,11 +136,11 @@ final class RaftSearch {
         int behind = goal == null ? -1 : IntStream.range(0, size)
                 .filter(server -> reached[server] < Seen.committedIndex(goal)).findFirst().orElse(-1);
         if (goal != null && behind < 0) return;
-        // An exchange that never ends uses up the run's events before its time.
+        // Ticks may use up the run's events, which breaks no rule. An endless exchange does.
+        if (run.isEndless() && run.sent(healed).size() < FLOOD) return;
         if (end < healed.plus(Play.PATIENCE).toNanos()) Claims.notEndless(run);
         var stories = new Stories(run);
         if (goal != null) {
-            // It may have had no time for that note, if leaders keep changing.
             String note = Seen.committedCommand(goal);
             throw stories.stuck(late("behind", "A server does not catch up.",
                     "n" + behind + " did not commit “" + note + "”"), behind, end)
@@ -149,11 +152,12 @@ final class RaftSearch {
                 .orElseGet(() -> stories.noWinner(late, healed.toNanos(), end));
     }
 
-    /** Some server wins, or the last winner still sends heartbeats. */
+    /** Some server wins, or the winner of the highest term still sends heartbeats. */
     void hasALeader() {
-        Claims.notEndless(run);
-        Seen.Led last = run.leaders().isEmpty() ? null : run.leaders().getLast();
-        if (last != null && last.at().time() >= healed.toNanos()) return;
+        if (run.isEndless()) return;                        // scripted runs judge floods
+        if (run.leaders().stream().anyMatch(led -> led.at().time() >= healed.toNanos())) return;
+        // Late votes can make a server win an old term after another has won a newer one.
+        Seen.Led last = run.leaders().stream().max(Comparator.comparing(Seen.Led::term)).orElse(null);
         List<Event> lately = run.sent(healed.plus(Play.PATIENCE));
         if (last != null && lately.stream().anyMatch(e -> e.from().equals(last.who()))) return;
         throw new Stories(run).noWinner(late("no-leader", "Nobody leads.", "no server won an election"),

@@ -24,16 +24,17 @@ import java.util.function.Predicate;
  */
 public final class Search<T, R> {
 
+    static final Predicate<Object> ANY_RUN = _ -> true;
     private static final long STEPS = 60_000;
 
     final Function<Trial<T>, R> scenario;
-    final Predicate<R> isFair;
+    final Predicate<? super R> isFair;
     /** By property. */
     final Map<String, BiConsumer<Trial<T>, R>> claims;
     /** In the visible check. */
     final long steps;
 
-    private Search(Function<Trial<T>, R> scenario, Predicate<R> isFair,
+    private Search(Function<Trial<T>, R> scenario, Predicate<? super R> isFair,
                    Map<String, BiConsumer<Trial<T>, R>> claims, long steps) {
         this.scenario = scenario;
         this.isFair = isFair;
@@ -46,7 +47,7 @@ public final class Search<T, R> {
      *                 with a seed of its own, from which it may draw its workload and its latencies
      */
     public static <T, R> Search<T, R> of(Function<Trial<T>, R> scenario) {
-        return new Search<>(scenario, _ -> true, Map.of(), STEPS);
+        return new Search<>(scenario, ANY_RUN, Map.of(), STEPS);
     }
 
     /**
@@ -64,9 +65,13 @@ public final class Search<T, R> {
         return new Search<>(scenario, isFair, all, steps);
     }
 
-    /** Other runs are not judged. It is for promises of the task that a model cannot express. */
+    /**
+     * Other runs are not judged. It is for promises of the task that a model cannot express. If the
+     * answer throws, it is asked about the run up to there.
+     */
     public Search<T, R> onlyIf(Predicate<R> keepsThePromises) {
-        return new Search<>(scenario, isFair.and(keepsThePromises), claims, steps);
+        Predicate<R> both = run -> isFair.test(run) && keepsThePromises.test(run);
+        return new Search<>(scenario, both, claims, steps);
     }
 
     /**

@@ -5,6 +5,7 @@ import distsys.run.search.FaultScript;
 import distsys.run.search.FaultSource;
 import distsys.run.search.FaultWords;
 import distsys.run.search.ScriptShrinker;
+import distsys.run.search.ScriptShrinker.Replayed;
 import distsys.run.search.Searcher;
 import distsys.trace.Event;
 import distsys.trace.Kind;
@@ -54,7 +55,7 @@ final class SearchCheck<T, R> implements Consumer<Trial<T>> {
 
     /** The steps that the learner's code may take for it, on this many seeds. */
     long budget(int seeds) {
-        return CODE_PER_STEP * (steps * seeds + 2 * ScriptShrinker.BUDGET);
+        return CODE_PER_STEP * (steps * seeds + ScriptShrinker.BUDGET);
     }
 
     @Override public void accept(Trial<T> trial) {
@@ -66,7 +67,10 @@ final class SearchCheck<T, R> implements Consumer<Trial<T>> {
         trial.failsInSearch();
         if (trial.isShown()) {
             String id = Outcomes.idOf(failure);
-            found = ScriptShrinker.shrink(found, smaller -> isKind(id, replay(trial.within(smaller))));
+            found = ScriptShrinker.shrink(found, smaller -> {
+                Trial<T> one = trial.within(smaller);
+                return new Replayed(isKind(id, replay(one)), one.events());
+            });
             failure = replay(trial.shownWithin(found));
             // A learner's field may be of a kind that cannot be shown.
             if (!isKind(id, failure) && !trial.isIllustrated()) failure = replay(trial.within(found));
@@ -104,7 +108,7 @@ final class SearchCheck<T, R> implements Consumer<Trial<T>> {
                     found.put(key, faults.script());
                 });
             } catch (Violation | LearnersFault stopped) {
-                if (!one.hasSearched()) throw stopped;
+                if (!one.searched().isMade()) throw stopped;
                 if (stopped instanceof LearnersFault fault && fault.isHopeless()) throw fault;
                 search.claims.keySet().forEach(key -> found.putIfAbsent(key, faults.script()));
             } finally {
@@ -119,10 +123,20 @@ final class SearchCheck<T, R> implements Consumer<Trial<T>> {
         return new Searcher(trial.seed(), steps, trial.seed() % 5 == 0 ? steps * 9 / 10 : 0);
     }
 
+    /** An answer may throw on what the task rules out, so that counts only in a fair run. */
     private R make(Trial<T> trial) {
-        R run = search.scenario.apply(trial);
-        if (trial.hasSearched()) return run;
-        throw new IllegalStateException("a search's scenario calls underFaults(…), and then run(…)");
+        trial.searched().keepsFault = search.isFair != Search.ANY_RUN;
+        try {
+            R run = search.scenario.apply(trial);
+            if (!trial.searched().isMade()) {
+                throw new IllegalStateException("a search's scenario calls underFaults(…), then run(…)");
+            }
+            if (trial.searched().fault == null || !search.isFair.test(run)) return run;
+        } catch (RuntimeException | Violation confused) {
+            // The scenario may count on a whole run.
+            if (trial.searched().fault == null) throw confused;
+        }
+        throw trial.searched().fault;
     }
 
     /** Null if the property holds on that trial's run. */

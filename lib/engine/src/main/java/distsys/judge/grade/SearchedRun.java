@@ -19,6 +19,9 @@ final class SearchedRun {
     Kind watched;
     /** Null if the run goes on for as long as the model allows. */
     Predicate<Event> hasRecovered;
+    /** Whether the run ends like any other if the answer throws, with that fault kept here. */
+    boolean keepsFault;
+    LearnersFault fault;
     private boolean isMade, isMet;
     private int eventsRead;
 

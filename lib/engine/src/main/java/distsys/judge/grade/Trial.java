@@ -223,13 +223,9 @@ public final class Trial<T> {
         return searched().source.script().faults();
     }
 
-    private SearchedRun searched() {
+    SearchedRun searched() {
         if (searched == null) throw new IllegalStateException("only the scenario of Exercise.search() gets faults from the search");
         return searched;
-    }
-
-    boolean hasSearched() {
-        return searched.isMade();
     }
 
     /** Runs {@link #size()} nodes. A failure of the learner's code ends it as the learner's, with the trace; any other as ours. */
@@ -275,7 +271,13 @@ public final class Trial<T> {
         List<Integer> answers = IntStream.range(0, ids.size()).filter(i -> subject.isNode() && outcome.nodes().get(i) != null
                 ? subject.isLearners(outcome.nodes().get(i)) : i < members).boxed().toList();
         simulations.add(new Simulated(planned, readable.asFarAsKept(), members, answers, plan));
-        return judged(outcome, readable);
+        try {
+            return judged(outcome, readable);
+        } catch (LearnersFault fault) {
+            if (!isSearched || !searched.keepsFault || fault.isHopeless()) throw fault;
+            searched.fault = fault;
+            return outcome.with(readable.asFarAsKept(), outcome.nodes());
+        }
     }
 
     /** What came of a run that somebody else made, of {@link #nodes}: as {@link #run(Settings, List)} would give it. */

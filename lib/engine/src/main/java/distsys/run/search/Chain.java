@@ -94,7 +94,17 @@ final class Chain implements FaultSource {
         mostSteps = longSteps + style.tactic().mostSteps;
         moves = new Moves(draws, model, style, aim, faults, isFifo);
         if (style.load() > 0) planRequest(0);
+        if (style.tactic() == Tactic.SKIRMISH && draws.chance(0.5)) blockLinks();
         await(Trigger.draw(draws, style, searcher.signals, 0, 0));
+    }
+
+    /** A short exchange would often be over before the first move. */
+    private void blockLinks() {
+        if (!Move.CUT.isAllowedBy(model)) return;
+        for (long i = logScale(draws, 1, 4); i > 0; i--) {
+            long end = style.duration(draws);
+            for (Open fault : moves.make(Move.CUT)) faults.endBy(fault, end);
+        }
     }
 
     private void advance(long now) {

@@ -5,37 +5,31 @@ import distsys.run.Minimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.function.Function;
 
 /** Takes from a failing {@link FaultScript} the faults, requests and time that it does not need. */
 public final class ScriptShrinker {
 
-    /** No more runs are tried after about this many steps. */
-    public static final long BUDGET = 800_000;
+    /** What came of a script's run, and how many events that had. */
+    public record Replayed(boolean failsAlike, long events) {}
+
+    /** No more runs are tried after this many events. */
+    public static final long BUDGET = 2_000_000;
     private static final int OTHER_SEEDS = 16;
     private static final long MILLISECOND = 1_000_000;
-    /** What a run costs besides the steps before its recovery. */
-    private static final long RECOVERY = 150;
 
-    private final Predicate<FaultScript> fails;
-    /** The steps of the first script, for each nanosecond before its recovery. */
-    private final double pace;
+    private final Function<FaultScript, Replayed> replay;
     private FaultScript best;
     private long spent;
 
-    private ScriptShrinker(FaultScript failing, Predicate<FaultScript> fails) {
-        this.fails = fails;
-        pace = failing.steps() / (double) failing.healed();
+    private ScriptShrinker(FaultScript failing, Function<FaultScript, Replayed> replay) {
+        this.replay = replay;
         best = failing;
     }
 
-    /**
-     * Unless the budget runs out, no single fault or request can be removed from the result.
-     *
-     * @param fails makes the run, and says whether it fails in the same way
-     */
-    public static FaultScript shrink(FaultScript failing, Predicate<FaultScript> fails) {
-        var shrinker = new ScriptShrinker(failing, fails);
+    /** A script that fails in the same way. It is small, but need not be the smallest. */
+    public static FaultScript shrink(FaultScript failing, Function<FaultScript, Replayed> replay) {
+        var shrinker = new ScriptShrinker(failing, replay);
         shrinker.healEarlier();
         FaultScript before;
         do {
@@ -44,20 +38,21 @@ public final class ScriptShrinker {
             shrinker.skipBeginning();
             shrinker.removeRequests();
             shrinker.healEarlier();
-        } while (shrinker.size(shrinker.best) < shrinker.size(before));
+        } while (size(shrinker.best) < size(before));
         shrinker.removeFaults();
         shrinker.shortenOutages();
         return shrinker.best;
     }
 
-    private int size(FaultScript script) {
+    private static int size(FaultScript script) {
         return script.faults().size() + script.requests().size();
     }
 
     private boolean accepts(FaultScript smaller) {
         if (spent > BUDGET) return false;
-        spent += RECOVERY + (long) (pace * smaller.healed());
-        if (!fails.test(smaller)) return false;
+        Replayed run = replay.apply(smaller);
+        spent += run.events();
+        if (!run.failsAlike()) return false;
         best = smaller;
         return true;
     }

@@ -156,6 +156,16 @@ class FaultSearchTest {
         assertTrue(text.contains("That takes no fault at all."), text);
     }
 
+    @Test void aRunThatUsesUpItsEventsIsNotCalledLate() {
+        String text = cluster(2, Busy::new).events(50).searchFaults("never", _ -> false).text();
+        assertTrue(text.contains("used up its events"), text);
+    }
+
+    @Test void aClusterWithFaultsOfItsOwnIsRefused() {
+        assertThrows(IllegalStateException.class,
+                () -> cluster(3, Copier::new).crash(1, ms(5)).searchFaults("done", _ -> true));
+    }
+
     @Test void aModelThatNamesAnUnknownNodeIsRefused() {
         FaultSearch<Copier> search = search(Copier::new).within(FaultModel.among(4));
         assertEquals("the fault model names node 3; there are 3, numbered from 0",
@@ -220,7 +230,7 @@ class FaultSearchTest {
         assertFalse(explore(2, Pinger::new).always("fine", _ -> true).text().contains("but"));
     }
 
-    static final class Pinger extends Node<Object> {
+    static class Pinger extends Node<Object> {
         static final class Plain {
             int field;
         }
@@ -230,6 +240,12 @@ class FaultSearchTest {
         }
 
         @Override protected void receive(NodeId from, Object message) {}
+    }
+
+    static final class Busy extends Pinger {
+        @Override protected void receive(NodeId from, Object message) {
+            send(from, message);
+        }
     }
 
     static final class Idler extends Node<Object> {
