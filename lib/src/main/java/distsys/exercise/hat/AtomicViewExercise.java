@@ -12,6 +12,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Search;
 import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
@@ -64,6 +65,11 @@ import org.junit.jupiter.api.Order;
                 @Rule(value = "A report may arrive before the writes", mutant = "ForgetsEarly")})
 public final class AtomicViewExercise implements Exercise {
 
+    @Override public Search<?, ?> search() {
+        return Search.of(Pages::searched).steps(60_000).checking("whole", AtomicViewExercise::seenWhole)
+                .checking("answers", AtomicViewExercise::answeredOnce).checking("shows", AtomicViewExercise::showsLatest);
+    }
+
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 4, rules = {
             @Rule(value = "A transaction is shown only when every server has all of it", mutant = "WholeHere"),
@@ -80,31 +86,33 @@ public final class AtomicViewExercise implements Exercise {
                         + "If shown has nothing as new as a positive atLeast, answer from here."})
     @DisplayName("A reader who has seen one write of a transaction sees the others, too")
     void whole(Trials<AtomicServer> trials) {
-        each(trials.ifNever("did a reader see a transaction of several keys"), (trial, pages) -> {
-            if (pages.cut) trial.saw("a cut");
-            for (Seen s : pages.seen) {
-                if (s.write() != null && (!s.write().key().equals(s.key()) || !pages.isReal(s.write()))) {
-                    throw broken("never-written", "This was never written.",
-                            s.server() + " was asked for " + s.key() + " at " + Times.text(s.asked())
-                            + ", and answered " + s.write() + "." + pages.setting).upTo(pages.trace, pages.event(s));
-                }
-                if (s.because() == null || s.answered() == null) continue;
-                trial.acted();
-                if (!s.isTorn()) continue;
-                Write known = s.because();
-                String got = s.write() == null ? "nothing" : "the write of transaction " + s.write().transaction();
-                var torn = broken("half-transaction-seen", "Half of a transaction was seen.",
-                        "Transaction " + known.transaction() + " wrote "
-                        + keys(known) + ". A reader had seen its write of " + known.key() + ". At "
-                        + Times.text(s.asked()) + " it asked " + s.server() + " for " + s.key() + ", and got " + got + "."
-                        + pages.setting)
-                        .expected("the write of transaction " + known.transaction() + ", or a later one", got)
-                        .upTo(pages.trace, pages.event(s));
-                Seen first = pages.seen.stream().filter(other -> other.reader().equals(s.reader()) && known.equals(other.write()))
-                        .findFirst().orElse(s);
-                throw Pages.withArrivals(torn.because(pages.event(first), ""), pages.event(s), s.server(), t -> t == known.transaction());
+        each(trials.ifNever("did a reader see a transaction of several keys"), AtomicViewExercise::seenWhole);
+    }
+
+    private static void seenWhole(Trial<AtomicServer> trial, Pages pages) {
+        if (pages.cut) trial.saw("a cut");
+        for (Seen s : pages.seen) {
+            if (s.write() != null && (!s.write().key().equals(s.key()) || !pages.isReal(s.write()))) {
+                throw broken("never-written", "This was never written.",
+                        s.server() + " was asked for " + s.key() + " at " + Times.text(s.asked())
+                        + ", and answered " + s.write() + "." + pages.setting).upTo(pages.trace, pages.event(s));
             }
-        });
+            if (s.because() == null || s.answered() == null) continue;
+            trial.acted();
+            if (!s.isTorn()) continue;
+            Write known = s.because();
+            String got = s.write() == null ? "nothing" : "the write of transaction " + s.write().transaction();
+            var torn = broken("half-transaction-seen", "Half of a transaction was seen.",
+                    "Transaction " + known.transaction() + " wrote "
+                    + keys(known) + ". A reader had seen its write of " + known.key() + ". At "
+                    + Times.text(s.asked()) + " it asked " + s.server() + " for " + s.key() + ", and got " + got + "."
+                    + pages.setting)
+                    .expected("the write of transaction " + known.transaction() + ", or a later one", got)
+                    .upTo(pages.trace, pages.event(s));
+            Seen first = pages.seen.stream().filter(other -> other.reader().equals(s.reader()) && known.equals(other.write()))
+                    .findFirst().orElse(s);
+            throw Pages.withArrivals(torn.because(pages.event(first), ""), pages.event(s), s.server(), t -> t == known.transaction());
+        }
     }
 
     @Order(2)
@@ -120,18 +128,20 @@ public final class AtomicViewExercise implements Exercise {
                         + "answer(…) once, on every path."})
     @DisplayName("Every read is answered once before read(…) returns, even if the server is cut off from the others")
     void answers(Trials<AtomicServer> trials) {
-        each(trials, (_, pages) -> {
-            var wrong = pages.notAnsweredOnce();
-            if (wrong == null) return;
-            Event read = wrong.read();
-            var asked = read.message();
-            String headline = wrong.times() == 0 ? "A read was not answered." : "A read was answered more than once.";
-            throw broken("not-answered-once", headline,
-                    read.node() + " was asked for " + asked.text("key") + " at " + Times.text(read.time())
-                    + (asked.number("atLeast") == 0 ? "" : ", of transaction " + asked.number("atLeast") + " or a later one")
-                    + ". read(…) has to call answer(…) once before it returns, with what is here." + pages.setting)
-                    .upTo(pages.trace, read);
-        });
+        each(trials, (_, pages) -> answeredOnce(pages));
+    }
+
+    private static void answeredOnce(Pages pages) {
+        var wrong = pages.notAnsweredOnce();
+        if (wrong == null) return;
+        Event read = wrong.read();
+        var asked = read.message();
+        String headline = wrong.times() == 0 ? "A read was not answered." : "A read was answered more than once.";
+        throw broken("not-answered-once", headline,
+                read.node() + " was asked for " + asked.text("key") + " at " + Times.text(read.time())
+                + (asked.number("atLeast") == 0 ? "" : ", of transaction " + asked.number("atLeast") + " or a later one")
+                + ". read(…) has to call answer(…) once before it returns, with what is here." + pages.setting)
+                .upTo(pages.trace, read);
     }
 
     @Order(3)
@@ -151,24 +161,26 @@ public final class AtomicViewExercise implements Exercise {
                         + "have reported, put each write in shown unless a later one is there."})
     @DisplayName("Eventually every server shows the latest write of each key")
     void shows(Trials<AtomicServer> trials) {
-        each(trials, (_, pages) -> {
-            for (Held h : pages.held) {
-                int latest = pages.last.getOrDefault(h.key(), 0), shown = h.write() == null ? 0 : h.write().transaction();
-                if (shown == latest) continue;
-                String got = shown == 0 ? "nothing" : "the write of transaction " + shown;
-                var stale = broken("latest-write-not-shown", "The latest write is not shown.",
-                        "All messages had arrived, and " + h.server() + " still showed " + got
-                        + " for " + h.key() + "." + pages.setting)
-                        .expected(latest == 0 ? "nothing" : "the write of transaction " + latest, got).in(pages.trace);
-                Event answer = pages.trace.events().reversed().stream().filter(e -> h.server().equals(e.node())
-                        && e.type().equals("Holds") && h.key().equals(e.message().text("key"))).findFirst().orElse(null);
-                if (answer != null) stale = stale.because(answer, "");
-                throw Pages.withArrivals(stale, pages.trace.events().getLast(), h.server(), t -> t == latest);
-            }
-            if (pages.held.size() == pages.due) return;
-            throw broken("server-not-answer", "A server does not answer.", "When all messages had arrived, " + pages.held.size() + " of "
-                    + pages.due + " reads were answered." + pages.setting).in(pages.trace);
-        });
+        each(trials, (_, pages) -> showsLatest(pages));
+    }
+
+    private static void showsLatest(Pages pages) {
+        for (Held h : pages.held) {
+            int latest = pages.last.getOrDefault(h.key(), 0), shown = h.write() == null ? 0 : h.write().transaction();
+            if (shown == latest) continue;
+            String got = shown == 0 ? "nothing" : "the write of transaction " + shown;
+            var stale = broken("latest-write-not-shown", "The latest write is not shown.",
+                    "All messages had arrived, and " + h.server() + " still showed " + got
+                    + " for " + h.key() + "." + pages.setting)
+                    .expected(latest == 0 ? "nothing" : "the write of transaction " + latest, got).in(pages.trace);
+            Event answer = pages.trace.events().reversed().stream().filter(e -> h.server().equals(e.node())
+                    && e.type().equals("Holds") && h.key().equals(e.message().text("key"))).findFirst().orElse(null);
+            if (answer != null) stale = stale.because(answer, "");
+            throw Pages.withArrivals(stale, pages.trace.events().getLast(), h.server(), t -> t == latest);
+        }
+        if (pages.held.size() == pages.due) return;
+        throw broken("server-not-answer", "A server does not answer.", "When all messages had arrived, " + pages.held.size() + " of "
+                + pages.due + " reads were answered." + pages.setting).in(pages.trace);
     }
 
     private static void each(Trials<AtomicServer> trials, BiConsumer<Trial<AtomicServer>, Pages> judge) {

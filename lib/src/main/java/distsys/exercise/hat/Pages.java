@@ -13,11 +13,16 @@ import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Distribution;
 import distsys.run.Fault;
+import distsys.run.FaultModel;
+import distsys.run.FaultModel.Cue;
+import distsys.run.FaultModel.Failure;
+import distsys.run.Settings;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -40,6 +45,8 @@ final class Pages {
     static final Duration PATIENCE = FAR.multipliedBy(2).plusMillis(1);
     /** When all messages have arrived: nothing is held back after {@link #FREE}. */
     private static final Duration FREE = Duration.ofMillis(300), END = Duration.ofMillis(450);
+    /** Five times as long as a write takes to be shown: its Put, its Copy, and a Complete. */
+    private static final Duration SETTLING = FAR.multipliedBy(15);
 
     private record Order(Duration at, int server, Write write) {}
     private record Due(int order) {}
@@ -54,20 +61,35 @@ final class Pages {
     /** Has the transactions done, and looks at every key of every server in the end. */
     private static final class Author extends Node<Object> {
         private final transient List<Order> orders;
+        private final transient Duration end;
+        private final transient BitSet sent = new BitSet();
         private final List<Held> held = new ArrayList<>();
 
-        Author(List<Order> orders) {
+        Author(List<Order> orders, Duration end) {
             this.orders = orders;
+            this.end = end;
         }
 
         @Override protected void start() {
             for (int i = 0; i < orders.size(); i++) after(orders.get(i).at, new Due(i));
-            after(END, new Last());
+            if (end != null) after(end, new Last());
+        }
+
+        /** A cue sends a write before it is due, and no write may be sent twice. */
+        private void put(int i) {
+            if (i >= orders.size() || sent.get(i)) return;
+            sent.set(i);
+            send(members().get(orders.get(i).server), new Put(orders.get(i).write));
         }
 
         @Override protected void receive(NodeId from, Object message) {
             switch (message) {
-                case Due(int i) -> send(members().get(orders.get(i).server), new Put(orders.get(i).write));
+                case Due(int i) -> put(i);
+                case Cue.REQUEST -> put(sent.nextClearBit(0));
+                case Cue.HEALED -> {
+                    for (int i = 0; i < orders.size(); i++) put(i);
+                    after(SETTLING, new Last());
+                }
                 case Last() -> {
                     for (NodeId server : members()) for (String key : KEYS) send(server, new Read(key, 0));
                 }
@@ -101,19 +123,9 @@ final class Pages {
     }
 
     private static Pages run(Trial<AtomicServer> trial) {
-        var orders = new ArrayList<Order>();
         Draws draws = trial.draws(1);
         int servers = trial.size(), first = draws.pick(List.of(1, 1_000)), step = draws.pick(List.of(1, 7));
-        for (int i = 1; i <= trial.length(); i++) {
-            int number = first + step * (i - 1);
-            List<String> keys = draws.shuffled(KEYS).subList(0, draws.pick(List.of(1, 2, 2, 2, 3)));
-            Duration at = Duration.ofMillis(15L * i + draws.nextInt(15));
-            for (String key : keys) {
-                // An equal key that is another object, as it is when it has crossed a network.
-                orders.add(new Order(at, draws.nextInt(servers), new Write(number, new String(key), draws.nextInt(100), keys)));
-                at = at.plusMillis(draws.nextInt(30));
-            }
-        }
+        List<Order> orders = orders(draws, servers, IntStream.range(0, trial.length()).mapToObj(i -> first + step * i).toList());
         var faults = new ArrayList<Fault>();
         boolean cut = draws.chance(0.5);
         if (cut) {
@@ -132,16 +144,50 @@ final class Pages {
                 faults.add(new Fault.Clog(Duration.ofMillis(draws.nextInt(100)), FREE, List.of(other), List.of(alone)));
             }
         }
+        Settings settings = trial.settings().withFaults(faults).withUntil(END.plus(PATIENCE));
+        return run(trial, servers, settings, orders, END, 3 + 2 * trial.length(), cut);
+    }
+
+    /**
+     * A run of the fault search. It holds back only what servers send to each other, because a reader cannot tell a late answer from the
+     * answer to its next question.
+     */
+    static Pages searched(Trial<AtomicServer> trial) {
+        Draws draws = trial.draws(1);
+        int servers = 2 + draws.nextInt(trial.size()), step = draws.pick(List.of(1, 7));
+        List<Integer> numbers = IntStream.range(0, 2 + draws.nextInt(9)).mapToObj(i -> 1 + step * i).toList();
+        List<Order> orders = orders(draws, servers, draws.chance(0.5) ? draws.shuffled(numbers) : numbers);
+        trial.underFaults(FaultModel.among(servers).only(Failure.DELAY).cueing(servers).recoveringWithin(SETTLING.plus(PATIENCE)));
+        return run(trial, servers, trial.settings(), orders, null, 2 + numbers.size(), true);
+    }
+
+    /** The writes of one transaction for each of these numbers. */
+    private static List<Order> orders(Draws draws, int servers, List<Integer> numbers) {
+        var orders = new ArrayList<Order>();
+        for (int i = 0; i < numbers.size(); i++) {
+            List<String> keys = draws.shuffled(KEYS).subList(0, draws.pick(List.of(1, 2, 2, 2, 3)));
+            Duration at = Duration.ofMillis(15L * (i + 1) + draws.nextInt(15));
+            for (String key : keys) {
+                // An equal key that is another object, as it is when it has crossed a network.
+                orders.add(new Order(at, draws.nextInt(servers), new Write(numbers.get(i), new String(key), draws.nextInt(100), keys)));
+                at = at.plusMillis(draws.nextInt(30));
+            }
+        }
+        return orders;
+    }
+
+    /** @param end when the author looks at every key; null if the search cues that */
+    private static Pages run(Trial<AtomicServer> trial, int servers, Settings settings, List<Order> orders, Duration end, int pages,
+                             boolean cut) {
         var readers = new PageReader[2];
         var author = new Author[1];
         var nodes = new ArrayList<Supplier<? extends Node<?>>>(Collections.nCopies(servers, trial.nodes()));
-        nodes.add(() -> author[0] = new Author(orders));
+        nodes.add(() -> author[0] = new Author(orders, end));
         for (int i = 0; i < readers.length; i++) {
-            int reader = i, pages = 3 + 2 * trial.length();
+            int reader = i;
             nodes.add(() -> readers[reader] = new PageReader(servers, KEYS, pages, Duration.ofMillis(16 + 7 * reader), PATIENCE));
         }
-        Trace trace = trial.run(servers, trial.settings().withLatency(Distribution.uniform(Duration.ofMillis(1), FAR))
-                .withFaults(faults).withUntil(END.plus(PATIENCE)), nodes).trace();
+        Trace trace = trial.run(servers, settings.withLatency(Distribution.uniform(Duration.ofMillis(1), FAR)), nodes).trace();
         var seen = new ArrayList<PageReader.Seen>();
         for (PageReader r : readers) seen.addAll(r.seen());
         return new Pages(trace, orders.stream().map(Order::write).toList(), seen, author[0].held, servers * KEYS.size(), cut, "");
