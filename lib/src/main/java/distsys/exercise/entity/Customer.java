@@ -3,6 +3,8 @@ package distsys.exercise.entity;
 import distsys.algo.entity.Stock;
 import distsys.model.Node;
 import distsys.model.NodeId;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Makes orders at the first node, one after another, and confirms or cancels each. A forgetful one says some things again long after they
@@ -14,18 +16,26 @@ final class Customer extends Node<Object> {
     private record Late(Object message) {}
 
     private final int orders, most;
-    private final boolean forgetful;
+    private final boolean forgetful, hasty;
+    private final transient List<Object> said = new ArrayList<>();
     private int number, step;
     private Object last;
 
     /**
      * @param orders how many it makes
      * @param most   pieces in an order
+     * @param hasty  whether some of its cancellations overtake their reservations, which only an {@link Echo} then delivers
      */
-    Customer(int orders, int most, boolean forgetful) {
+    Customer(int orders, int most, boolean forgetful, boolean hasty) {
         this.orders = orders;
         this.most = most;
         this.forgetful = forgetful;
+        this.hasty = hasty;
+    }
+
+    /** Its requests so far, without the repeats. */
+    List<Object> said() {
+        return said;
     }
 
     private String order() {
@@ -37,10 +47,18 @@ final class Customer extends Node<Object> {
     }
 
     private void next() {
-        if (++number <= orders) say(new Stock.Reserve(order(), 1 + random().nextInt(most)));
+        if (++number > orders) return;
+        var reserve = new Stock.Reserve(order(), 1 + random().nextInt(most));
+        if (hasty && random().nextInt(4) == 0) {
+            said.add(reserve);
+            say(new Stock.Cancel(order()));
+        } else {
+            say(reserve);
+        }
     }
 
     private void say(Object message) {
+        if (!message.equals(last)) said.add(message);
         last = message;
         step++;
         send(members().getFirst(), message);

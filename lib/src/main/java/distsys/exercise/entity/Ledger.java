@@ -94,7 +94,8 @@ final class Ledger {
         for (var own : possible) {
             if (pieces == 0 || !own.containsKey(order)) either.add(with(own, order, pieces <= free(own) ? pieces : 0));
         }
-        possible = either;
+        // Otherwise each crash could double the list.
+        possible = either.stream().distinct().toList();
     }
 
     private Violation reserved(String order, int pieces, Event answer) {

@@ -1,6 +1,7 @@
 package distsys.exercise.entity;
 
 import distsys.algo.entity.Stock;
+import distsys.exercise.Latencies;
 import distsys.exercise.entity.Patient.Line;
 import distsys.judge.grade.Trial;
 import distsys.model.Keyed;
@@ -8,6 +9,8 @@ import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Distribution;
 import distsys.run.Fault;
+import distsys.run.FaultModel;
+import distsys.run.FaultModel.Failure;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
 import java.time.Duration;
@@ -29,6 +32,8 @@ final class Market {
     /** So long a move takes. */
     static final Duration AWAY = Duration.ofMillis(40);
     private static final Duration END = Duration.ofMillis(1_500);
+    /** No deadline: the base class answers each request as it arrives, so a searched run only needs time for its last messages. */
+    private static final Duration AFTERMATH = Duration.ofMillis(150);
     /** A restless stock hears one thing between each two moves, so that no later sync makes up for one that was left out. */
     private static final Duration STEP = Duration.ofMillis(100);
 
@@ -73,7 +78,7 @@ final class Market {
         int most = draws.pick(List.of(3, 9));
         var nodes = new ArrayList<Supplier<? extends Node<?>>>();
         nodes.add(trial.nodes());
-        for (int i = 0; i < trial.size(); i++) nodes.add(() -> new Customer(trial.length(), most, weather != Weather.CALM));
+        for (int i = 0; i < trial.size(); i++) nodes.add(() -> new Customer(trial.length(), most, weather != Weather.CALM, false));
         nodes.add(Auditor::new);
         var faults = new ArrayList<Fault>();
         if (weather != Weather.CALM) faults.add(new Fault.Weather(Duration.ZERO, END, 0.1, 0.1, Duration.ZERO));
@@ -88,6 +93,30 @@ final class Market {
         int more = weather == Weather.CALM ? 2 : 12;
         return trial.run(trial.settings().withUntil(END).withFaults(faults)
                 .withLatency(Distribution.exponential(Duration.ofMillis(1), Duration.ofMillis(more))), nodes).trace();
+    }
+
+    /**
+     * A run of the fault search. All its moves come inside a handler, because a crash between two handlers may keep some unsynced writes,
+     * and the task says that none survive.
+     */
+    static Trace searched(Trial<Stock> trial) {
+        Keyed draws = trial.draws(0);
+        int count = 2 + draws.nextInt(3), orders = 2 + draws.nextInt(4), most = draws.pick(List.of(5, 12, Stock.PIECES));
+        var customers = new ArrayList<Customer>();
+        var nodes = new ArrayList<Supplier<? extends Node<?>>>();
+        nodes.add(trial.nodes());
+        for (int i = 0; i < count; i++) {
+            nodes.add(() -> {
+                customers.add(new Customer(orders, most, true, true));
+                return customers.getLast();
+            });
+        }
+        nodes.add(() -> new Echo(customers));
+        FaultModel model = FaultModel.among(1 + count).crashing(List.of(0)).cueing(1 + count).recoveringWithin(AFTERMATH);
+        // Among all the faults of the network, moves would be rare.
+        trial.underFaults(draws.chance(0.6) ? model.only(Failure.CRASH_IN_HANDLER)
+                : model.only(Failure.CRASH_IN_HANDLER, Failure.LOSS, Failure.DELAY, Failure.DUPLICATION));
+        return trial.run(trial.settings().withLatency(Latencies.draw(draws)), nodes).trace();
     }
 
     static Market of(Trial<Stock> trial, Weather weather) {

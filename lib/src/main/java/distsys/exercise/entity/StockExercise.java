@@ -8,9 +8,11 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Search;
 import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
+import distsys.trace.Trace;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 
@@ -54,6 +56,11 @@ import org.junit.jupiter.api.Order;
                 @Rule(value = "Cancellations are saved", mutant = "CancelsInMemory"),
                 @Rule(value = "One change takes a single sync", mutant = "SyncsTwice")})
 public final class StockExercise implements Exercise {
+
+    /** The stock may move in any of its runs, so a stock that does not use its disk yet loses only the points for moves. */
+    @Override public Search<?, ?> search() {
+        return Search.of(Market::searched).steps(70_000).checking("moves", StockExercise::keepsItsWord);
+    }
 
     @Order(1)
     @Property(kind = Kind.LIVENESS, points = 2, rules = {
@@ -117,8 +124,12 @@ public final class StockExercise implements Exercise {
             if (run.has("Reserved")) trial.acted();
             if (run.has("Cancel")) trial.saw("an order that is cancelled");
             if (run.moved()) trial.saw("a stock that moves");
-            Violation wrong = Ledger.wrong(run.trace);
-            if (wrong != null) throw wrong;
+            keepsItsWord(run.trace);
         });
+    }
+
+    private static void keepsItsWord(Trace trace) {
+        Violation wrong = Ledger.wrong(trace);
+        if (wrong != null) throw wrong;
     }
 }
