@@ -158,7 +158,7 @@ public final class SessionExercise implements Exercise {
                         + "BOUNDED_STALENESS. The other part is 0 or ms(0). Otherwise return Need.NOTHING."})
     @DisplayName("The session asks for no more than the guarantee needs")
     void modest(Trials<Session> trials) {
-        trials.andOnce(LongSession::isModest).each(trial -> {
+        trials.ifNever("did your session require anything").andOnce(LongSession::isModest).each(trial -> {
             var run = Reads.of(trial);
             for (Read read : run.all) {
                 Event asked = run.trace.lastBy(read.asked().toNanos());
@@ -170,6 +170,7 @@ public final class SessionExercise implements Exercise {
                     throw broken("no-time", "No time.", "For " + read.guarantee() + " your session returned a Need whose since is null. "
                             + "A since of ms(0) makes no demand about time.").upTo(run.trace, asked);
                 }
+                if (!read.need().equals(Need.NOTHING)) trial.acted();
                 if (!read.isTooMuch()) continue;
                 throw broken("asks-too-much", "It asks for too much with " + read.guarantee() + ".", "At " + Times.text(read.asked())
                         + " the client read with " + read.guarantee()
