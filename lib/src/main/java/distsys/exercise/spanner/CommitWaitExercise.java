@@ -11,6 +11,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Search;
 import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
@@ -90,6 +91,12 @@ public final class CommitWaitExercise implements Exercise {
 
     @Override public Shown picture(Trace failing, List<Description.Mark> marks) {
         return WaitsPicture.of(failing, marks);
+    }
+
+    @Override public Search<?, ?> search() {
+        return Search.of(Market::searched).onlyIf(Market::keepsTime).steps(60_000)
+                .checking("answers", CommitWaitExercise::allAnswered).checking("inOrder", CommitWaitExercise::orderedByEnd)
+                .checking("inOrderOfSight", CommitWaitExercise::orderedBySight).checking("past", CommitWaitExercise::pastIsFinal);
     }
 
     @Order(1)
@@ -221,17 +228,18 @@ public final class CommitWaitExercise implements Exercise {
                         + "Commit at the maximum of latest() and all promises, and release with that stamp everywhere."})
     @DisplayName("A read at a time finds all transactions whose timestamp is not later")
     void past(Trials<GroupLeader> trials) {
-        trials.ifNever("did your leader answer a read").each(trial -> {
-            var market = Market.of(trial);
-            for (Report report : market.reports) {
-                if (report.at() == null) continue;
-                trial.acted();
-                for (Sale sale : market.sales.values()) {
-                    if (sale.answered != null && sale.groups.contains(report.group())) keeps(trial, market, report, sale);
-                }
+        trials.ifNever("did your leader answer a read").each(trial -> pastIsFinal(trial, Market.of(trial)));
+    }
+
+    private static void pastIsFinal(Trial<GroupLeader> trial, Market market) {
+        for (Report report : market.reports) {
+            if (report.at() == null) continue;
+            trial.acted();
+            for (Sale sale : market.sales.values()) {
+                if (sale.answered != null && sale.groups.contains(report.group())) keeps(trial, market, report, sale);
             }
-            for (Sale sale : market.sales.values()) if (sale.answered != null) promised(market, sale);
-        });
+        }
+        for (Sale sale : market.sales.values()) if (sale.answered != null) promised(market, sale);
     }
 
     /** A broken promise is wrong even if no read happened to rely on it. */

@@ -72,6 +72,17 @@ final class Day {
         }
     }
 
+    /** A day for the fault search. The clients begin as early as the clocks allow, or the first faults would hit nothing. */
+    Day(Draws draws) {
+        isOrdinary = false;
+        groups = 2 + draws.nextInt(3);
+        apart = Duration.ofMillis(draws.pick(List.of(1, 3, 8)));
+        opens = apart.plus(MICROSECOND);
+        purchases = 2 + draws.nextInt(5);
+        reads = 4 * purchases;
+        if (draws.chance(0.3)) latency = Distribution.constant(MICROSECOND);
+    }
+
     /** Without the faults, to which the market adds those of the clocks. */
     Settings settings(Settings calm) {
         Settings settings = calm.withLatency(latency).withSkew(apart);

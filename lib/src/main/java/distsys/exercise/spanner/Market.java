@@ -16,6 +16,8 @@ import distsys.model.Draws;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Fault;
+import distsys.run.FaultModel;
+import distsys.run.FaultModel.Failure;
 import distsys.run.Outcome;
 import distsys.run.Settings;
 import distsys.run.world.NodeClock;
@@ -47,6 +49,7 @@ final class Market {
 
     /** So many events of a run without end are shown. */
     private static final int BEGINNING = 60;
+    private static final int BUYERS = 2;
 
     /** A line in a leader's log. */
     static final Pattern RELEASES = Pattern.compile("releases (\\w+) with -?\\d{1,18}");
@@ -169,15 +172,15 @@ final class Market {
     /** No two clocks differ by more, and every leader knows it: 2ε. */
     final Duration apart;
     private final Traffic traffic;
+    private boolean keepsTime = true;
 
-    private Market(Trial<GroupLeader> trial, Traffic traffic) {
+    private Market(Trial<GroupLeader> trial, Traffic traffic, Day day) {
         this.traffic = traffic;
-        var day = new Day(trial, traffic);
         groups = day.groups;
         apart = day.apart;
         var nodes = new ArrayList<Supplier<? extends Node<?>>>();
         for (int i = 0; i < groups; i++) nodes.add(trial.nodes());
-        for (int i = 0; i < 2; i++) nodes.add(() -> new Buyer(day));
+        for (int i = 0; i < BUYERS; i++) nodes.add(() -> new Buyer(day));
         if (day.reads > 0) nodes.add(() -> new Reporter(day));
         if (!day.script.isEmpty()) nodes.add(() -> new Scripted(day));
         Settings settings = day.settings(trial.settings());
@@ -210,7 +213,26 @@ final class Market {
     }
 
     static Market of(Trial<GroupLeader> trial, Traffic traffic) {
-        return trial.once(traffic, () -> new Market(trial, traffic));
+        return trial.once(traffic, () -> new Market(trial, traffic, new Day(trial, traffic)));
+    }
+
+    /** A run of the fault search. Messages may be late by any time; the task has no other faults. */
+    static Market searched(Trial<GroupLeader> trial) {
+        Draws draws = trial.draws(3);
+        var day = new Day(draws);
+        // The buyers come after the leaders, and the reporter comes last.
+        int hit = draws.chance(0.6) ? day.groups : day.groups + BUYERS + 1;
+        trial.underFaults(FaultModel.among(hit).only(Failure.DELAY).recoveringWithin(Day.END));
+        var market = new Market(trial, Traffic.ALL, day);
+        // The search makes timers late in long outages. Its shrinker tries other seeds, which the jumps of the clocks do not fit.
+        market.keepsTime = trial.faults().stream().noneMatch(Fault.LateTimers.class::isInstance)
+                && market.trace.settings().get("seed").equals(Long.toString(trial.seed()));
+        return market;
+    }
+
+    /** Whether each clock kept to its bound, and each look() came on time, as the task promises. */
+    boolean keepsTime() {
+        return keepsTime;
     }
 
     /** Empty before the third stage, which is the only one with all kinds of traffic. */
