@@ -13,9 +13,12 @@ import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Distribution;
 import distsys.run.Fault;
+import distsys.run.FaultModel;
+import distsys.run.FaultModel.Failure;
 import distsys.run.Settings;
 import distsys.trace.Event;
 import distsys.trace.Kind;
+import distsys.trace.LogLine;
 import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,10 +62,12 @@ final class Customer {
     static final class Step {
         final Object request;
         final int power;
-        /** In a script: after so many operations of the recovery that follows, the power fails again. */
+        /** After so many operations of the recovery that follows, the power fails again; 0 if it did so in a searched run. */
         int again = NEVER;
         Event sent, heard;
         Object answer;
+        /** In a searched run: the tablet went down in this step, or before the next one reached it. */
+        boolean wentDown;
 
         Step(Object request, int power) {
             this.request = request;
@@ -70,7 +75,7 @@ final class Customer {
         }
 
         boolean crashes() {
-            return power != NEVER;
+            return power != NEVER || wentDown;
         }
     }
 
@@ -140,8 +145,58 @@ final class Customer {
         // Reading the fields after each event would take time in proportion to the number of keys.
         trace = run(trial, trial.settings().withLatency(Distribution.constant(Duration.ofNanos(1_000))).withFaults(faults)
                 .withKeep(Settings.KEEP, script.showsFields), script.pace,
-                failures.isEmpty() ? tablets : () -> new Interrupted(tablets.get(), failures));
+                failures.isEmpty() ? tablets : () -> new Interrupted(tablets.get(), failures::get));
         read();
+    }
+
+    /** A run of the fault search, in which the power may fail in a compaction, and then again and again in the recovery. */
+    Customer(Trial<Tablet> trial) {
+        plan(trial, World.ALL);
+        List<Step> plan = List.copyOf(steps);
+        steps.clear();
+        // The length of an outage means nothing to a tablet, and the client asks all the while.
+        Duration outage = Persistent.PACE.multipliedBy(2);
+        // With the client in the model, the search goes on while the tablet is silent.
+        FaultModel model = FaultModel.among(2).crashing(List.of(TABLET)).lastingAtMost(outage)
+                .timingOutAfter(outage.multipliedBy(2)).recoveringWithin(outage.multipliedBy(5));
+        // The wrapper would take a crash inside a handler for the answer's own exception.
+        boolean isWrapped = trial.draws(200).chance(0.6);
+        trial.underFaults(isWrapped ? model.only(Failure.CRASH) : model.only(Failure.CRASH, Failure.CRASH_IN_HANDLER));
+        List<Supplier<? extends Node<?>>> nodes = List.of(isWrapped ? interrupted(trial) : trial.nodes(),
+                () -> new Persistent(plan, steps));
+        Settings settings = trial.settings().withFifo(true).withLatency(Distribution.constant(Persistent.PACE.dividedBy(4)));
+        trace = trial.<Node<?>>run(1, settings, nodes).trace();
+        read();
+        findCrashes();
+    }
+
+    /** Tablets whose power often fails while they recover, which the search's own crashes hardly ever hit. */
+    private static Supplier<Node<?>> interrupted(Trial<Tablet> trial) {
+        Supplier<Node<?>> tablets = trial.nodes();
+        return () -> new Interrupted(tablets.get(), start -> {
+            Draws draws = trial.draws(start.toNanos());
+            return start.isPositive() && draws.chance(0.4) ? draws.nextInt(OPERATIONS / 2) : null;
+        });
+    }
+
+    /** Marks the last step that reached the tablet before each failure of its power. */
+    private void findCrashes() {
+        Step latest = null;
+        int next = 0;
+        boolean isDown = false;
+        for (Event e : trace.events()) {
+            if (e.kind() == Kind.RESTART) isDown = false;
+            while (e.kind() == Kind.DELIVER && next < steps.size() && steps.get(next).sent.seq() <= e.cause()) {
+                Step step = steps.get(next++);
+                if (!isDown && step.sent.seq() == e.cause()) latest = step;
+            }
+            String line = e.kind() == Kind.LOG ? LogLine.of(e).text() : "";
+            if (e.kind() != Kind.CRASH && !line.startsWith("the power fails")) continue;
+            isDown = true;
+            if (latest == null) continue;
+            latest.wentDown = true;
+            if (line.equals(Interrupted.LINE)) latest.again = 0;
+        }
     }
 
     private Trace run(Trial<Tablet> trial, Settings settings, Duration pace, Supplier<Node<?>> tablets) {

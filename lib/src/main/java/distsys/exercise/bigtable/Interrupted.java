@@ -7,7 +7,7 @@ import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.model.Steps;
 import java.time.Duration;
-import java.util.Map;
+import java.util.function.Function;
 
 /**
  * A tablet under test whose power may fail between any two operations of its recovery. A crash inside a handler does not show as much,
@@ -15,24 +15,27 @@ import java.util.Map;
  */
 final class Interrupted extends Node<Object> {
 
+    static final String LINE = "the power fails during recover()";
+
     /** Made together with this node, so it acts in this node's name. */
     private final transient Node<?> tablet;
-    /** By the time of a start: after how many operations the power fails. A crash has to follow before the next request. */
-    private final transient Map<Duration, Integer> failures;
+    /** By the time of a start: after how many operations the power fails, or null. The tablet is then silent until it has crashed. */
+    private final transient Function<Duration, Integer> failures;
 
-    Interrupted(Node<?> tablet, Map<Duration, Integer> failures) {
+    Interrupted(Node<?> tablet, Function<Duration, Integer> failures) {
         this.tablet = tablet;
         this.failures = failures;
     }
 
     @Override protected void start() {
-        Integer operations = failures.get(now());
+        Integer operations = failures.apply(now());
         if (operations != null) receive(id(), new PowerFails(operations));
         try {
             call(null, () -> Lifecycle.start(tablet));
         } catch (LearnersFault fault) {
             // The power failure ends recover() by throwing. Whatever the answer itself throws shows at the other starts.
             if (operations == null || fault.reason() != LearnersFault.Reason.THROWN) throw fault;
+            log(LINE);
         }
     }
 

@@ -17,6 +17,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Search;
 import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
@@ -92,6 +93,11 @@ public final class TabletExercise implements Exercise {
     @Override public Description view() {
         return ChosenCards.of("{power?tablet server}", ChosenCards.row("in memory", "{memory.keys}"),
                 ChosenCards.row("files", "{disk.files.size}"));
+    }
+
+    /** Its runs mix compactions and crashes, which only one property asks for. */
+    @Override public Search<?, ?> search() {
+        return Search.<Tablet, Customer>of(Customer::new).steps(40_000).checking("halfway", (trial, run) -> reads(trial, run));
     }
 
     @Order(1)
