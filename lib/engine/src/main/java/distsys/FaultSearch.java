@@ -106,7 +106,7 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
             for (FaultSource faults = started.next(); faults != null; faults = started.next()) {
                 String kind = tryOut(faults).failure();
                 if (kind == null || !kind.equals(tryOut(faults.script()).failure())) continue;
-                found = ScriptShrinker.shrink(faults.script(), smaller -> {
+                found = ScriptShrinker.shrink(faults.script(), model.longest(), smaller -> {
                     Tried again = tryOut(smaller);
                     return new Replayed(kind.equals(again.failure()), again.events());
                 });

@@ -142,7 +142,7 @@ final class Ledger {
                 .filter(e -> order == null || e.message().text("order").equals(order)).limit(4).toList();
         Violation told = wrong.upTo(trace, answer);
         for (Event request : requests) told = told.because(request, "");
-        return moved == null ? told : told.because(moved, "The stock moves, and keeps only what it has synced.");
+        return moved == null ? told : told.because(moved, "The stock moves, and may lose what it has not synced.");
     }
 
     private Violation counted(int free, Event answer) {
@@ -162,7 +162,7 @@ final class Ledger {
 
     private String move() {
         return moved == null ? "" : " The stock had moved at " + Times.text(moved.time())
-                + ": its fields were new, and its disk had what was synced.";
+                + ": its fields were new, and only its synced writes were safe.";
     }
 
     private static int free(Map<String, Integer> own) {

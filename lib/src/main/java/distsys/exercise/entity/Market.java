@@ -95,10 +95,7 @@ final class Market {
                 .withLatency(Distribution.exponential(Duration.ofMillis(1), Duration.ofMillis(more))), nodes).trace();
     }
 
-    /**
-     * A run of the fault search. All its moves come inside a handler, because a crash between two handlers may keep some unsynced writes,
-     * and the task says that none survive.
-     */
+    /** A run of the fault search. A move inside a handler loses all unsynced writes. */
     static Trace searched(Trial<Stock> trial) {
         Keyed draws = trial.draws(0);
         int count = 2 + draws.nextInt(3), orders = 2 + draws.nextInt(4), most = draws.pick(List.of(5, 12, Stock.PIECES));

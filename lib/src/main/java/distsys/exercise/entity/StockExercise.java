@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Order;
         rules = @Rule(value = "A cancellation counts even if it comes first", mutant = "KnownOnly"))
 @Stage(id = "moves", title = "The entity moves", in = StockStages.class, checks = {"survives", "moves"},
         shows = "The stock moves, and still holds Ann's 3 pieces",
-        task = "The stock may move, even in the middle of a method, and keeps only what it has synced. Save each reservation, "
+        task = "The stock may move, even in the middle of a method, and may lose what it has not synced. Save each reservation, "
                 + "refusal and cancellation before you return, with a single `sync`.",
         calls = {"disk().write(\"orders\", orders): writes a value, which a move can still erase",
                 "disk().sync(): makes all writes so far survive, together"},
@@ -106,10 +106,10 @@ public final class StockExercise implements Exercise {
             @Rule(value = "It is there before the answer is sent: sync() comes after write(…)", mutant = "NoSync"),
             @Rule(value = "Refusals and cancellations are on the disk, too", mutant = "SavesYes"),
             @Rule(value = "All of them are, however many there have been", mutant = "SavesRecent"),
-            @Rule(value = "The stock may move in the middle of a method: what was not synced is lost", mutant = "SyncsTwice")},
+            @Rule(value = "The stock may move in the middle of a method: what was not synced may be lost", mutant = "SyncsTwice")},
             hints = {
                 "Compare what the stock had answered before the failure with what was on its disk.",
-                "A move loses all that was not synced. Every decision must be durable before it is answered, including refusals and "
+                "A move may lose any unsynced write. Every decision must be durable before it is answered, including refusals and "
                         + "cancellations.",
                 "Load orders from disk(). After each change in reserve(…) or cancel(…), write the whole map and sync once, before you "
                         + "return. Derive all else from that map."})

@@ -222,15 +222,15 @@ final class Market {
         var day = new Day(draws);
         // The buyers come after the leaders, and the reporter comes last.
         int hit = draws.chance(0.6) ? day.groups : day.groups + BUYERS + 1;
-        trial.underFaults(FaultModel.among(hit).only(Failure.DELAY).recoveringWithin(Day.END));
+        // In a longer outage the search would make timers late, which the task rules out.
+        trial.underFaults(FaultModel.among(hit).only(Failure.DELAY).lastingAtMost(Duration.ofMinutes(1)).recoveringWithin(Day.END));
         var market = new Market(trial, Traffic.ALL, day);
-        // The search makes timers late in long outages. Its shrinker tries other seeds, which the jumps of the clocks do not fit.
-        market.keepsTime = trial.faults().stream().noneMatch(Fault.LateTimers.class::isInstance)
-                && market.trace.settings().get("seed").equals(Long.toString(trial.seed()));
+        // The shrinker tries other seeds, which the jumps of the clocks do not fit.
+        market.keepsTime = market.trace.settings().get("seed").equals(Long.toString(trial.seed()));
         return market;
     }
 
-    /** Whether each clock kept to its bound, and each look() came on time, as the task promises. */
+    /** Whether each clock kept to its bound, as the task promises. */
     boolean keepsTime() {
         return keepsTime;
     }

@@ -62,12 +62,13 @@ final class SearchCheck<T, R> implements Consumer<Trial<T>> {
         FaultScript found = trial.once(Search.class, () -> find(trial)).get(property);
         if (found == null) return;
         // A failure counts only if ordinary faults repeat it.
-        Error failure = replay(trial.within(found));
+        Trial<T> again = trial.within(found);
+        Error failure = replay(again);
         if (failure == null) return;
         trial.failsInSearch();
         if (trial.isShown()) {
             String id = Outcomes.idOf(failure);
-            found = ScriptShrinker.shrink(found, smaller -> {
+            found = ScriptShrinker.shrink(found, again.searched().model.longest(), smaller -> {
                 Trial<T> one = trial.within(smaller);
                 return new Replayed(isKind(id, replay(one)), one.events());
             });

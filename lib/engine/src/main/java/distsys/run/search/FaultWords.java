@@ -33,9 +33,9 @@ public final class FaultWords {
             case Fault.Drop f -> span + messages(f) + " were lost";
             case Fault.Hold f -> span + messages(f) + " were held back";
             case Fault.Repeat f -> "At " + until + ", " + messages(f) + " since " + at + " arrived again";
-            case Fault.Crash _ -> span + names(together.stream().flatMap(f -> f.nodes().stream()).toList())
+            case Fault.Crash _ -> span + names(crashed(together))
                     + (at.equals(until) ? " crashed and restarted"
-                    : together.size() == 1 ? " was down" : " were down");
+                    : crashed(together).size() == 1 ? " was down" : " were down");
             case Fault.CrashInside f -> "After " + at + ", " + ids.get(f.node())
                     + " crashed in the middle of a handler. It restarted at " + until;
             case Fault.Pause f -> span + ids.get(f.node()) + " was paused";
@@ -43,6 +43,10 @@ public final class FaultWords {
                     : "the timers of " + names(f.nodes()) + " were late");
             default -> throw new IllegalArgumentException("not a fault of the search: " + fault);
         } + ".";
+    }
+
+    private static List<Integer> crashed(List<Fault> crashes) {
+        return crashes.stream().flatMap(crash -> crash.nodes().stream()).distinct().toList();
     }
 
     /** Of two directions, at least one holds its messages. */

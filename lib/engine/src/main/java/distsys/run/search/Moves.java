@@ -155,10 +155,21 @@ final class Moves {
     }
 
     private List<Open> crashInside(int effects) {
+        for (Open down : faults.open()) {
+            if (!(down.fault instanceof Fault.Crash crash) || !draws.chance(0.5)) continue;
+            // It restarts, and crashes again while it recovers.
+            Open again = faults.begin(inside(crash.node(), effects));
+            faults.end(down);
+            return List.of(again);
+        }
         boolean isReceiver = model.mortal().contains(aim.receiver()) && draws.chance(0.4);
         int node = isReceiver ? aim.receiver() : aim.node(draws, model.mortal());
         if (faults.isTaken(node)) return List.of();
-        return List.of(faults.begin((at, until) -> new Fault.CrashInside(at, until, node, effects)));
+        return List.of(faults.begin(inside(node, effects)));
+    }
+
+    private static Shape inside(int node, int effects) {
+        return (at, until) -> new Fault.CrashInside(at, until, node, effects);
     }
 
     private static List<Integer> without(List<Integer> nodes, List<Integer> some) {

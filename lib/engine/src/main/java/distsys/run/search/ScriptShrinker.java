@@ -15,21 +15,33 @@ public final class ScriptShrinker {
 
     /** No more runs are tried after this many events. */
     public static final long BUDGET = 2_000_000;
+    private static final long SHORT_RUN = 10_000;
     private static final int OTHER_SEEDS = 16;
     private static final long MILLISECOND = 1_000_000;
 
     private final Function<FaultScript, Replayed> replay;
+    private final Duration longest;
+    private final long mostEvents;
     private FaultScript best;
     private long spent;
 
-    private ScriptShrinker(FaultScript failing, Function<FaultScript, Replayed> replay) {
+    private ScriptShrinker(FaultScript failing, Duration longest,
+                           Function<FaultScript, Replayed> replay) {
         this.replay = replay;
+        this.longest = longest;
+        // Without the fault that skips time, a run may fail alike and be too long to show.
+        mostEvents = 2 * replay.apply(failing).events() + SHORT_RUN;
         best = failing;
     }
 
-    /** A script that fails in the same way. It is small, but need not be the smallest. */
-    public static FaultScript shrink(FaultScript failing, Function<FaultScript, Replayed> replay) {
-        var shrinker = new ScriptShrinker(failing, replay);
+    /**
+     * A script that fails in the same way. It is small, but need not be the smallest.
+     *
+     * @param longest how long the model lets a fault last
+     */
+    public static FaultScript shrink(FaultScript failing, Duration longest,
+                                     Function<FaultScript, Replayed> replay) {
+        var shrinker = new ScriptShrinker(failing, longest, replay);
         shrinker.healEarlier();
         FaultScript before;
         do {
@@ -52,7 +64,7 @@ public final class ScriptShrinker {
         if (spent > BUDGET) return false;
         Replayed run = replay.apply(smaller);
         spent += run.events();
-        if (!run.failsAlike()) return false;
+        if (!run.failsAlike() || run.events() > mostEvents) return false;
         best = smaller;
         return true;
     }
@@ -71,11 +83,17 @@ public final class ScriptShrinker {
             if (Outages.areClose(at, until)) continue;
             List<Fault> longer = rest.stream().map(f -> Outages.areClose(f.until(), at)
                     ? Outages.during(f, f.at(), until) : f).toList();
-            if (!longer.equals(rest) && accepts(with(longer, best.requests()))) continue;
+            if (acceptsStretched(rest, longer)) continue;
             List<Fault> sooner = rest.stream().map(f -> Outages.areClose(f.at(), until)
                     ? Outages.during(f, at, f.until()) : f).toList();
-            if (!sooner.equals(rest)) accepts(with(sooner, best.requests()));
+            acceptsStretched(rest, sooner);
         }
+    }
+
+    private boolean acceptsStretched(List<Fault> before, List<Fault> stretched) {
+        boolean isInModel = stretched.stream()
+                .allMatch(f -> before.contains(f) || f.until().minus(f.at()).compareTo(longest) <= 0);
+        return isInModel && !stretched.equals(before) && accepts(with(stretched, best.requests()));
     }
 
     /**

@@ -103,6 +103,18 @@ class FaultSearchTest {
         }
     }
 
+    /** Its recovery clears the value, and writes it again. */
+    static final class Rewrites extends Copier {
+        @Override protected void start() {
+            super.start();
+            int value = value();
+            for (int next : value == 0 ? List.<Integer>of() : List.of(0, value)) {
+                disk().write("value", next);
+                disk().sync();
+            }
+        }
+    }
+
     private static FaultSearch<Copier> search(Supplier<Copier> node) {
         return cluster(3, node).searchFaults("all have the value", nodes -> nodes.getFirst().isDone()
                 && nodes.stream().skip(1).allMatch(one -> one.value() == 7)).steps(40_000);
@@ -131,8 +143,15 @@ class FaultSearchTest {
         assertFalse(search.within(between).failed());
     }
 
+    @Test void aRecoveryInTwoStepsTakesACrashBetweenThem() {
+        FaultSearch<Copier> search = search(Rewrites::new).steps(200_000);
+        assertEquals(List.of(Fault.Crash.class, Fault.CrashInside.class),
+                search.faults().stream().map(Fault::getClass).toList(), search::text);
+    }
+
     @Test void aLimitOnPatienceTakesAnOutageOfHours() {
-        assertTrue(search(GivesUp::new).run().trace().end() > Duration.ofHours(1).toNanos());
+        FaultSearch<Copier> search = search(GivesUp::new);
+        assertTrue(search.run().trace().end() > Duration.ofHours(1).toNanos(), search::text);
         FaultModel brief = FaultModel.among(3).lastingAtMost(seconds(60));
         assertFalse(search(GivesUp::new).within(brief).failed());
     }
