@@ -10,6 +10,7 @@ import distsys.run.sim.Steering;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
+import distsys.trace.lazy.LazyList;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -81,14 +82,20 @@ public final class Interview {
     /** Says what to ask now; the questions' own times do not count. */
     public interface Asker {
         List<Question> questions(boolean afterFaults);
+
+        /** How often it asks after the last fault. */
+        default Duration period() {
+            return Duration.ofMillis(100);
+        }
+
+        /** Gets each of {@link Interview#answers} as it arrives, which lets a search end the run early. */
+        default void hear(NodeId from, Object said) {}
     }
 
     /** Asks when a fault search cues it, and again and again after the last fault. */
     private static final class CuedClient extends Client {
 
         private record Again() {}
-
-        private static final Duration PERIOD = Duration.ofMillis(100);
 
         private final transient Asker asker;
 
@@ -100,10 +107,11 @@ public final class Interview {
         @Override protected void receive(NodeId from, Object msg) {
             if (!(msg instanceof Cue || msg instanceof Again)) {
                 super.receive(from, msg);
+                asker.hear(from, msg);
                 return;
             }
             for (Question next : asker.questions(msg != Cue.REQUEST)) send(NodeId.of(next.node()), next.said());
-            if (msg != Cue.REQUEST) after(PERIOD, new Again());
+            if (msg != Cue.REQUEST) after(asker.period(), new Again());
         }
     }
 
@@ -149,6 +157,12 @@ public final class Interview {
     /** Whether the run was cut because its budget of events was used up. */
     public boolean isEndless() {
         return outcome.ending() == Outcome.Ending.BUDGET;
+    }
+
+    /** Whether every answer has its event. A node that logs very much can overflow the trace. */
+    public boolean isFullyTraced() {
+        long kept = LazyList.outline(trace().events()).stream().filter(e -> e.kind() == Kind.DELIVER && e.node().index() == size).count();
+        return kept == ((Client) outcome.nodes().get(size)).heard.size();
     }
 
     /** All that the client has heard, in that order. */
