@@ -15,6 +15,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Search;
 import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
@@ -63,6 +64,7 @@ import org.junit.jupiter.api.Order;
                 "send(from, new Items(newer, List.of())): replies; newer is a new TreeMap<String, Item>"},
         rules = {@Rule(value = "A node calls a random peer", mutant = "RoundRobin"),
                 @Rule(value = "It calls only one in each round", mutant = "CallsAll"),
+                @Rule(value = "A received death certificate is kept, even for an unknown key", mutant = "DropsUnknownDeaths"),
                 @Rule(value = "The digest has all versions, including death certificates", mutant = "DigestOfTheLiving"),
                 @Rule(value = "The reply has all items that are newer than the digest's", mutant = "HidesDeaths"),
                 @Rule(value = "It has those that are missing from the digest", mutant = "KnownOnly"),
@@ -99,6 +101,11 @@ public final class AntiEntropyExercise implements Exercise {
                 .violation(marks.getLast().event(), marks.getLast().label());
     }
 
+    @Override public Search<?, ?> search() {
+        return Search.of(GossipSearch::new).onlyIf(GossipSearch::isFullyTraced).steps(GossipSearch.STEPS)
+                .checking("newest", GossipSearch::newest).checking("deleted", GossipSearch::deleted).checking("agree", GossipSearch::agree);
+    }
+
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "Answer a digest with what is newer on your side, including keys that the digest does not name",
@@ -111,13 +118,15 @@ public final class AntiEntropyExercise implements Exercise {
             @Rule(value = "An answer is complete, however many keys there are", mutant = "WantsAThousand"),
             @Rule(value = "A request is answered each time that it comes", mutant = "SendsOnce"),
             @Rule(value = "Send a death certificate like any other item", mutant = "HidesDeaths"),
+            @Rule(value = "Keep a received death certificate, even for a key that you do not have", mutant = "DropsUnknownDeaths"),
             @Rule(value = "Keep an item only if it is newer than what you have when it arrives", mutant = "TakesAll")},
             hints = {
                 "Follow one exchange: Digest, Items, and Items back. Which message is missing, incomplete or wrongly applied?",
                 "An exchange repairs both sides. Version.compareTo decides what is newer, and any item, even a deletion, is newer than "
                         + "none.",
                 "In call(), send a peer all your versions. In compare(…), send what is newer here, and list what is newer there in "
-                        + "wanted. In take(…), keep an item only if it isNewerThan yours, and send back the wanted ones."})
+                        + "wanted. In take(…), keep exactly the items that are newer than yours, even the deletion of a key that you "
+                        + "lack, and send back the wanted ones."})
     @DisplayName("When two nodes have talked, both have the newest item of every key")
     void bothWays(Trials<Node<?>> trials) {
         trials.andOnce(trial -> {
@@ -171,7 +180,7 @@ public final class AntiEntropyExercise implements Exercise {
                 "Every write must get a newer version than the item that the node holds, from any writer. Clocks cannot guarantee "
                         + "this.",
                 "In write(…), always store an Item with the old number plus one (or 1) and your id(), even for null or an unchanged "
-                        + "value. In take(…), keep the newer item."})
+                        + "value. In take(…), keep the newer item, even if it is a deletion."})
     @DisplayName("The last value written is read everywhere, if all nodes knew the one before")
     void newest(Trials<Node<?>> trials) {
         trials.andOnce(Drill::writes).each(trial -> {
@@ -203,12 +212,13 @@ public final class AntiEntropyExercise implements Exercise {
                 "What does the node hold for this key after the deletion, and what does it tell its peers?",
                 "A removed key looks like one that the node has never heard of, so peers bring it back. A deletion must spread like a "
                         + "write.",
-                "Store a deletion as an Item with the value null and the next number. Keep it forever, and include it in digests and in "
-                        + "Items."})
+                "Store a deletion as an Item with the value null and the next number. In take(…), keep a received one even if its "
+                        + "key is new to you. Keep both forever, and include them in digests and in Items."})
     @DisplayName("What was deleted stays deleted")
     void deleted(Trials<Node<?>> trials) {
-        trials.andOnce(Endurance::keepsDeaths).each(trial -> {
+        trials.ifNever("did your node store a value").andOnce(Endurance::keepsDeaths).each(trial -> {
             var town = Town.of(trial);
+            if (town.hasShownValue()) trial.acted();
             for (Story story : town.stories()) {
                 if (story.fate() != Fate.DELETED) continue;
                 trial.saw("a deletion");

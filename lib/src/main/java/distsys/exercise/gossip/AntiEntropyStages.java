@@ -93,10 +93,11 @@ final class AntiEntropyStages {
     }
 
     @Property(kind = Kind.SAFETY, points = 0, hints = {
-            "Compare n0's items with the digest, and with what n0 sent.",
-            "A death certificate is an item like any other. An item is sent only if it is newer, or if the digest lacks its key.",
-            "In `call`, send only a `Digest` of all `items`. In `compare`, collect each item whose key is not in `theirs`, or whose "
-                    + "version is strictly greater."})
+            "Did n0 keep all the items that it received? If so, compare them with the digest, and with what n0 sent.",
+            "A death certificate is an item like any other, so a node keeps it even for a key that it has never seen. An item is sent "
+                    + "only if it is newer, or if the digest lacks its key.",
+            "In `take`, keep every newer item, even if its value is null and its key is new. In `call`, send only a `Digest` of all "
+                    + "`items`. In `compare`, collect each item whose key is not in `theirs`, or whose version is strictly greater."})
     @DisplayName("A digest names every item, and the reply has exactly those that the caller needs")
     void replies(Trials<Node<?>> trials) {
         trials.each(Drill::replies);

@@ -122,8 +122,8 @@ final class Drill {
                 var wrong = broken("wrong-keys-wanted", "The wrong keys are wanted.",
                         both + "The answer to its digest " + (wanted.contains(key) ? "asks"
                         : "does not ask") + " for " + key + ".").in(run.trace())
-                        .expected(request(other.isNewerThan(own)), request(wanted.contains(key)));
-                throw endingAt(wrong, received(0, "Digest"), held + "n0 sent " + wrong.got() + " for it.");
+                        .expected(request(other.isNewerThan(own), key), request(wanted.contains(key), key));
+                throw endingAt(wrong, received(0, "Digest"), held + "n0 sent " + wrong.got() + ".");
             }
             Version newest = (other.isNewerThan(own) ? other : own).version();
             if (newest.equals(kept.get(key))) continue;
@@ -251,8 +251,8 @@ final class Drill {
         throw endingAt(wrong, sent(0, "Items"), "n1 had asked for nothing.");
     }
 
-    private static String request(boolean isMade) {
-        return isMade ? "a request" : "no request";
+    private static String request(boolean isMade, String key) {
+        return (isMade ? "a request for " : "no request for ") + key;
     }
 
     private static Heard tell(Trial<Node<?>> trial, List<Sync> said) {

@@ -67,6 +67,7 @@ final class Town {
         private final TreeMap<NodeId, ArrayDeque<Sync>> waiting = new TreeMap<>();
         /** By node and key: what was read. */
         private final TreeMap<NodeId, TreeMap<String, Object>> read = new TreeMap<>();
+        private transient boolean hasHeardValue;
 
         Client(List<Order> orders) {
             this.orders = orders;
@@ -84,6 +85,7 @@ final class Town {
                     send(node, orders.get(i).word());
                 }
                 case Sync.Answer(Object value) -> {
+                    hasHeardValue |= value != null;
                     var asked = waiting.getOrDefault(from, new ArrayDeque<>()).poll();
                     if (asked instanceof Sync.Read(String key)) read.computeIfAbsent(from, _ -> new TreeMap<>()).put(key, value);
                 }
@@ -140,6 +142,11 @@ final class Town {
     /** What became of each key. */
     List<Story> stories() {
         return List.copyOf(stories.values());
+    }
+
+    /** Whether any node answered a write or a read with a value. */
+    boolean hasShownValue() {
+        return client.hasHeardValue;
     }
 
     /** What was read of a key at a node in the end; null if it has no value or the node did not answer. */

@@ -294,6 +294,17 @@ final class AntiEntropyMutants {
         }
     }
 
+    @Mutant(value = "drops a received death certificate for a key that it does not have", fails = "bothWays", hints = {
+            "Your node received a death certificate for a key that it had never seen. What does it hold for that key afterwards?",
+            "In take(…), keep a death certificate even if there is nothing to delete: the old value may still arrive from another node."})
+    static final class DropsUnknownDeaths extends Base {
+        @Override void take(NodeId from, SortedMap<String, Item> theirs, List<String> wanted) {
+            var kept = new TreeMap<>(theirs);
+            kept.keySet().removeIf(key -> theirs.get(key).value() == null && !items.containsKey(key));
+            super.take(from, kept, wanted);
+        }
+    }
+
     @Mutant(value = "never draws the last of its peers", fails = "mixes", hints = {
             "Which nodes can your call() choose, and which one never?",
             "peers() already leaves out this node, and nextInt(n) is always less than n. Or use anyPeer()."})
