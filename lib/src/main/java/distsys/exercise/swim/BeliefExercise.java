@@ -67,6 +67,8 @@ import org.junit.jupiter.api.Order;
 public final class BeliefExercise implements Exercise {
 
     private static final String REPLACED = "did your rule ever replace a belief";
+    /** A rule that believes everything also believes the right news. */
+    private static final String CREDULOUS = "your rule never rejected any news";
 
     @Override public Description view() {
         var rows = List.of(new Description.Row("suspects", Template.of("{beliefs.keys(SUSPECT)}")),
@@ -128,8 +130,9 @@ public final class BeliefExercise implements Exercise {
                 "For equal incarnations, compare the statuses with compareTo(…), and return true if that of heard comes strictly later."})
     @DisplayName("Within an incarnation bad news wins, or no node would notice a crash")
     void badNews(Trials<BeliefRule> trials) {
-        judge(trials, choice((heard, known) -> heard.incarnation() == known.incarnation() && isWorse(heard, known), true,
-                "Bad news was not believed."));
+        judge(trials.untestedIf(CREDULOUS),
+                choice((heard, known) -> heard.incarnation() == known.incarnation() && isWorse(heard, known), true,
+                        "Bad news was not believed."));
     }
 
     @Order(3)
@@ -143,7 +146,8 @@ public final class BeliefExercise implements Exercise {
                 "Compare the incarnations first. If they differ, the higher one wins; look at the statuses only if they are equal."})
     @DisplayName("A later incarnation wins, or no suspect could refute a suspicion")
     void objection(Trials<BeliefRule> trials) {
-        judge(trials, choice((heard, known) -> heard.incarnation() > known.incarnation(), true, "A later incarnation was not believed."));
+        judge(trials.untestedIf(CREDULOUS),
+                choice((heard, known) -> heard.incarnation() > known.incarnation(), true, "A later incarnation was not believed."));
     }
 
     @Order(4)

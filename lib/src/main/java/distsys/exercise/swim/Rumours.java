@@ -64,7 +64,7 @@ final class Rumours {
             @Override public boolean overrides(Belief heard, Belief known) {
                 boolean replaces = rule.overrides(heard, known);
                 see(breach.ofChoice(heard, known, replaces));
-                if (replaces) trial.acted();
+                if (replaces) trial.acted(); else trial.tested();
                 if (heard.status() == Status.ALIVE && known.status() != Status.ALIVE) trial.saw("an objection");
                 if (heard.incarnation() < known.incarnation()) trial.saw("old news");
                 return RIGHT.overrides(heard, known);
