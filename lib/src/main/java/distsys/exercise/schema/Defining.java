@@ -48,7 +48,7 @@ final class Defining {
     /** So long that each server has exchanged all it knows with another, four times. The last part of it is listened to. */
     private static final Duration EXCHANGES = Duration.ofSeconds(22), LATER = Duration.ofSeconds(14);
     /** So long after the network is whole again, answers that tell each other only by push-pull have told all, too. */
-    private static final Duration REPAIRED = Duration.ofSeconds(35);
+    static final Duration REPAIRED = Duration.ofSeconds(35);
     /** The client asks every server for its tables so long before the end, and the one that changes a table so long before that. */
     private static final Duration ASKED = Duration.ofMillis(500), BEFORE = Duration.ofMillis(100);
 
@@ -85,6 +85,15 @@ final class Defining {
         var questions = new ArrayList<>(wishes);
         for (int server = 0; server < size; server++) questions.add(new Question(asked, server, new Look()));
         interview = new Interview(trial, size, settings, questions);
+    }
+
+    /** A run of the fault search, whose faults and wishes have ended at this time. */
+    Defining(Interview interview, int size, Duration healed) {
+        this.interview = interview;
+        this.size = size;
+        world = World.AWAY;
+        last = healed;
+        asked = healed;
     }
 
     static Defining of(Trial<SharedSchema> trial, World world) {

@@ -17,6 +17,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Search;
 import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
@@ -78,6 +79,11 @@ public final class SchemaExercise implements Exercise {
     @Override public Description view() {
         return ChosenCards.of("{incarnation?server}", ChosenCards.row("tables", "{tables.keys}"),
                 ChosenCards.row("orders", "version {tables.orders.version} by {tables.orders.by}"));
+    }
+
+    @Override public Search<?, ?> search() {
+        return Search.of(SchemaSearch::new).onlyIf(SchemaSearch::isFair).steps(SchemaSearch.STEPS)
+                .checking("latest", SchemaSearch::latest).checking("catchesUp", SchemaSearch::catchesUp);
     }
 
     @Order(1)
@@ -194,9 +200,10 @@ public final class SchemaExercise implements Exercise {
                         + "both hear(…) and merge(…)."})
     @DisplayName("If two servers define a table at the same moment, all agree on one of the two")
     void agree(Trials<SharedSchema> trials) {
-        trials.andOnce(Drill::ties).each(trial -> {
+        trials.ifNever("did two servers know the same table").andOnce(Drill::ties).each(trial -> {
             var run = Defining.of(trial, World.WHOLE);
             trial.saw("two definitions at the same moment");
+            if (IntStream.range(0, run.size()).filter(i -> run.known(i, Defining.BOTH) != null).count() > 1) trial.acted();
             disagreement(run, Defining.BOTH);
             disagreement(run, Defining.ALIKE);
         });
@@ -223,10 +230,14 @@ public final class SchemaExercise implements Exercise {
         }).each(trial -> {
             var run = Defining.of(trial, World.AWAY);
             trial.saw(run.crashed() ? "a server that crashes" : "a server that is cut off");
-            missing(run, 0, "long after all servers could reach each other again");
-            for (String table : run.tables()) disagreement(run, table);
+            caughtUp(run);
             changed(run, false);
         });
+    }
+
+    static void caughtUp(Defining run) {
+        missing(run, 0, "long after all servers could reach each other again");
+        for (String table : run.tables()) disagreement(run, table);
     }
 
     @Order(5)

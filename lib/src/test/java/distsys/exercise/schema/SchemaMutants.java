@@ -138,7 +138,8 @@ final class SchemaMutants {
 
     @Mutant(value = "between equal versions the one that it knew first stays", fails = "agree", hints = {
             "Two servers define the table at the same moment, so both definitions have the same version. Which one does each server keep?",
-            "Equal versions need a rule with the same winner on every server: the greater by, for example. NodeId has compareTo."})
+            "Equal versions need a rule with the same winner on every server, whichever arrived first and whichever is its own: the "
+                    + "greater by, for example. NodeId has compareTo."})
     static final class KeepsTheFirst extends Base {
         @Override boolean replaces(Definition heard, Definition known) {
             return heard.version() > known.version();
@@ -146,8 +147,9 @@ final class SchemaMutants {
     }
 
     @Mutant(value = "between equal versions its own stays", fails = "agree", hints = {
-            "Two servers define the table at the same moment. Each prefers its own definition: can they ever agree?",
-            "The rule for equal versions must not depend on which server applies it. Compare the two definitions only with each other."})
+            "Two servers define the table at the same moment, so both definitions have the same version. Which one does each server keep?",
+            "Equal versions need a rule with the same winner on every server, whichever arrived first and whichever is its own: the "
+                    + "greater by, for example. NodeId has compareTo."})
     static final class PrefersItsOwn extends Base {
         @Override boolean replaces(Definition heard, Definition known) {
             if (heard.version() != known.version()) return heard.version() > known.version();
