@@ -18,6 +18,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Search;
 import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
@@ -100,6 +101,11 @@ public final class GlobalCounterExercise implements Exercise {
 
     @Override public Description view() {
         return CounterCards.VIEW;
+    }
+
+    @Override public Search<?, ?> search() {
+        return Search.of(CounterSearch::new).onlyIf(CounterSearch::isFair).steps(CounterSearch.STEPS)
+                .checking("cut", CounterSearch::cut).checking("crash", CounterSearch::crash);
     }
 
     @Order(1)
@@ -301,7 +307,7 @@ public final class GlobalCounterExercise implements Exercise {
         var run = Counted.of(trial, world);
         if (run.isEndless()) throw storm(run);
         if (world == World.CRASH && run.crashedWithAdditions()) trial.saw("a crash after an answer");
-        for (Addition a : run.additions()) if (!run.mayBeLost(a) && !a.isAnsweredAtOnce()) throw waits(run, a);
+        for (Addition a : run.additions()) if (!run.mayBeLost(a) && !a.isAnsweredAtOnce()) throw waits(run.trace(), a);
         String at = "At " + run.asked().toSeconds() + " s ";
         if (run.shown().size() < run.size()) {
             throw broken("read-not-answered", "A read is not answered.", at + "a client asked each of the " + run.size()
@@ -319,13 +325,13 @@ public final class GlobalCounterExercise implements Exercise {
         }
     }
 
-    private static Violation waits(Counted run, Addition a) {
+    static Violation waits(Trace trace, Addition a) {
         String asked = "A client asked " + a.node() + " at " + Times.text(a.at().toNanos()) + " to add " + a.amount() + ", and heard ";
         return a.isAcknowledged() ? broken("addition-not-answered-immediately", "An addition is not answered immediately.",
                 asked + "AddOk " + Times.text(a.took().toNanos())
-                + " later.").expected("an answer within 100 ms", Times.text(a.took().toNanos())).in(run.trace())
+                + " later.").expected("an answer within 100 ms", Times.text(a.took().toNanos())).in(trace)
                 : broken("addition-not-answered", "An addition is not answered.",
-                        asked + "no AddOk with the number of its request.").in(run.trace());
+                        asked + "no AddOk with the number of its request.").in(trace);
     }
 
     /** So many messages that the run was ended early. */

@@ -32,6 +32,8 @@ import java.util.TreeSet;
 /** Additions, reads and faults in a fixed order. Every message takes equally long, so that a crash can be aimed at one request. */
 final class Script {
 
+    static final String UNEXPLAINED = " No choice among the unanswered additions explains the difference.";
+
     private static final Duration LATENCY = Duration.ofMillis(10);
     /** A quick restart is over long before a message from another server can arrive. */
     private static final Duration DOWN = Duration.ofMillis(2);
@@ -145,7 +147,8 @@ final class Script {
     }
 
     private void judge(Look look) {
-        TreeSet<Long> sums = sums(look.first());
+        List<Question> before = questions.subList(0, look.first() - 1);
+        TreeSet<Long> sums = sums(before, answers.keySet());
         // Gossip may miss a few servers of many by chance.
         int unlucky = size / 10;
         for (int server = 0; server < size; server++) {
@@ -158,11 +161,11 @@ final class Script {
             if (sums.contains(value)) continue;
             unlucky--;
             if (unlucky >= 0) continue;
-            long sum = acknowledged(look.first());
+            long sum = acknowledged(before, answers.keySet());
             Event crash = Find.first(run.trace().keptOfKind(Kind.CRASH), e -> e.seq() < a.heard().seq() && followsUnsyncedAddition(e));
             throw explained(broken("sum-wrong", "The sum is wrong.",
                     at + " shows " + value + "; the acknowledged additions come to " + sum + "."
-                    + (sums.size() == 1 ? "" : " No choice among the unanswered additions explains the difference.")
+                    + (sums.size() == 1 ? "" : UNEXPLAINED)
                     + (crash == null ? "" : " " + crash.node() + " acknowledged an addition, and crashed without having synced it."))
                     .expected(sum, value).upTo(readable(run.trace()), a.heard()), a.heard())
                     .because(crash, "It had not synced since the last addition that it acknowledged.");
@@ -205,16 +208,17 @@ final class Script {
                 .because(exchange, "This was the first state that it received by push-pull after the last addition.");
     }
 
-    private long acknowledged(int before) {
-        return questions.subList(0, before - 1).stream()
-                .mapToLong(asked -> asked.said() instanceof Add(int number, int delta) && answers.containsKey(number) ? delta : 0).sum();
+    /** @param answered the numbers of the requests that were answered */
+    static long acknowledged(List<Question> questions, Set<Integer> answered) {
+        return questions.stream()
+                .mapToLong(asked -> asked.said() instanceof Add(int number, int delta) && answered.contains(number) ? delta : 0).sum();
     }
 
     /** An addition that was never answered counts in full or not at all. */
-    private TreeSet<Long> sums(int before) {
-        var sums = new TreeSet<>(List.of(acknowledged(before)));
-        for (Question asked : questions.subList(0, before - 1)) {
-            if (!(asked.said() instanceof Add(int number, int delta)) || answers.containsKey(number)) continue;
+    static TreeSet<Long> sums(List<Question> questions, Set<Integer> answered) {
+        var sums = new TreeSet<>(List.of(acknowledged(questions, answered)));
+        for (Question asked : questions) {
+            if (!(asked.said() instanceof Add(int number, int delta)) || answered.contains(number)) continue;
             sums.addAll(sums.stream().map(sum -> sum + delta).toList());
         }
         return sums;

@@ -79,8 +79,8 @@ final class TallyMutants {
 
     @Mutant(value = "numbers servers in the order in which they arrive: each is number 0, and 1 + 1 merges to 1",
             fails = "nothingLost", hints = {
-            "Two servers have each added something. Under which name does each copy keep its own total?",
-            "Keep a total for each server, under the name that the constructor gets: me."})
+            "Two servers add 1 at the same time. Under which name does each copy keep each total, and what does it show after a merge?",
+            "One number is not enough. Keep a total for each server, your own under the name me, and let value() add them up."})
     static final class NumberedByArrival extends Base {
         NumberedByArrival(NodeId me) {
             super(NodeId.of(0));
@@ -88,8 +88,8 @@ final class TallyMutants {
     }
 
     @Mutant(value = "has one number and keeps the greater", fails = "nothingLost", hints = {
-            "Two servers add 1 at the same time. What do they send each other, and what does each copy show afterwards?",
-            "One number is not enough: keep one for each server, and let value() add them up."})
+            "Two servers add 1 at the same time. Under which name does each copy keep each total, and what does it show after a merge?",
+            "One number is not enough. Keep a total for each server, your own under the name me, and let value() add them up."})
     static final class OneNumber extends Base {
         OneNumber(NodeId me) {
             super(me);
