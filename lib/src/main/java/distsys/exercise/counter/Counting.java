@@ -1,7 +1,9 @@
 package distsys.exercise.counter;
 
 import distsys.algo.counter.Store;
+import distsys.exercise.Eventually;
 import distsys.judge.grade.Trial;
+import distsys.model.Draws;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Distribution;
@@ -15,9 +17,11 @@ import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** One store and some clients under test that share its number; read off the trace: what was added, lost, refused. */
 final class Counting {
@@ -31,9 +35,12 @@ final class Counting {
     private static final int STEPS_TO_SEE = 12;
     /** After the last new request so many alarms are worth looking at. */
     private static final int ALARMS_TO_SHOW = 2;
+    private static final Distribution LATENCY = Distribution.exponential(Duration.ofMillis(1), Duration.ofMillis(10));
 
     private final Outcome<Node<?>> outcome;
     private final int each;
+    /** When the faults of a search ended; null in any other run. */
+    private final Duration healed;
     /** By client, how many additions the store has made for it. */
     private final Map<NodeId, Integer> made = new TreeMap<>();
     private final Map<NodeId, Integer> tickets = new TreeMap<>();
@@ -47,8 +54,9 @@ final class Counting {
     private int refused, responsesLost;
     private boolean duplicated;
 
-    private Counting(Outcome<Node<?>> outcome, int each) {
+    private Counting(Outcome<Node<?>> outcome, int each, Duration healed) {
         this.outcome = outcome;
+        this.healed = healed;
         this.each = each;
         trace().nodes().stream().skip(1).forEach(client -> made.put(client, 0));
         replay();
@@ -60,15 +68,28 @@ final class Counting {
 
     /** So many clients with so many additions each, whatever the size of the trial. */
     static Counting of(Trial<Node<?>> trial, Settings settings, int clients, int each) {
-        return on(trial, settings.withLatency(Distribution.exponential(Duration.ofMillis(1), Duration.ofMillis(10))), clients, each);
+        return on(trial, settings.withLatency(LATENCY), clients, each);
     }
 
     /** The same, but the latency is that of {@code network}. */
     static Counting on(Trial<Node<?>> trial, Settings network, int clients, int each) {
+        return new Counting(trial.run(network, nodes(trial, clients, each)), each, null);
+    }
+
+    /** A run of the fault search. */
+    static Counting searched(Trial<Node<?>> trial) {
+        Draws draws = trial.draws(2);
+        int clients = 1 + draws.nextInt(3), each = 1 + draws.nextInt(8);
+        trial.underFaults(Eventually.among(IntStream.rangeClosed(0, clients).boxed().toList()));
+        Outcome<Node<?>> outcome = trial.run(trial.settings().withEvents(EVENTS).withLatency(LATENCY), nodes(trial, clients, each));
+        return new Counting(outcome, each, trial.healed());
+    }
+
+    private static List<Supplier<? extends Node<?>>> nodes(Trial<Node<?>> trial, int clients, int each) {
         var nodes = new ArrayList<Supplier<? extends Node<?>>>();
         nodes.add(Store::new);
         for (int i = 0; i < clients; i++) nodes.add(trial.nodes(each));
-        return new Counting(trial.run(network, nodes), each);
+        return nodes;
     }
 
     /** The number as the store's own steps change it. */
@@ -173,7 +194,12 @@ final class Counting {
 
     /** Whether nothing is left to happen. */
     boolean isQuiet() {
-        return outcome.ending() == Outcome.Ending.QUIET;
+        return healed == null ? outcome.ending() == Outcome.Ending.QUIET : Eventually.isQuiet(outcome);
+    }
+
+    /** Whether progress can be demanded of this run. */
+    boolean hadTime() {
+        return healed == null || Eventually.hadTime(outcome, healed);
     }
 
     /** When the run ended, even if the trace did not keep all of it. */

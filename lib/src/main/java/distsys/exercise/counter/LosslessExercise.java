@@ -8,6 +8,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Search;
 import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
@@ -76,7 +77,11 @@ public final class LosslessExercise implements Exercise {
     /** Chance never loses a thousand responses in a row, but the promise covers it: for so long, no response arrives. */
     private static final Duration SILENCE = Duration.ofSeconds(110);
     private static final int SILENCE_EVENTS = 30_000;
-    private static final String ADDED = "did a client of yours add anything to the number";
+
+    @Override public Search<?, ?> search() {
+        return Search.of(Counting::searched).steps(40_000).checking("nothingLost", LosslessExercise::noneLost)
+                .checking("nothingTwice", LosslessExercise::noneTwice).checking("allDone", LosslessExercise::done);
+    }
 
     @Order(1)
     @Property(kind = Kind.SAFETY, points = 4, rules = {
@@ -92,29 +97,33 @@ public final class LosslessExercise implements Exercise {
                     + "Then, if `left > 0`, call `attempt(value)`."})
     @DisplayName("No addition is lost when clients compete and messages arrive late, out of order or twice")
     void nothingLost(Trials<Node<?>> trials) {
-        trials.ifNever(ADDED).each(trial -> {
+        trials.ifNever("did a client of yours add anything to the number").each(trial -> {
             var count = Counting.of(trial, trial.settings().withDuplication(0.15));
             if (count.value() != 0) trial.acted();
             if (count.refused() > 0) trial.saw("a refused compare-and-set");
             if (count.duplicated()) trial.saw("a message that comes twice");
-            if (count.lost() != null) {
-                var loss = count.lost();
-                throw broken("update-lost", "An update is lost.", loss.client().name() + " wrote " + loss.wrote() + " at "
-                        + Times.text(loss.event().time()) + ", when the number was already " + loss.was() + ".")
-                        .expected("set only if it has not changed since it was read", loss.wrote() + " written over " + loss.was())
-                        .upTo(count.trace(), loss.event()).because(loss.previous(), "This is the previous write.")
-                        .because(loss.event(), "The number was already " + loss.was() + ", so this write adds nothing.");
-            }
-            if (count.isComplete()) return;
-            if (count.isQuiet()) {
-                Violation found = broken("client-stopped-too-early", "A client stopped too early.",
-                        "Every client is silent, but " + count.missing() + ".")
-                        .expected(inStore(count.wanted()), count.value()).in(count.trace());
-                throw ClientStory.of(found, count);
-            }
-            // That a client tries without end is another property; but an alarm that goes off forever adds nothing.
-            if (count.hasStopped()) throw gaveUp(count);
+            noneLost(count);
         });
+    }
+
+    private static void noneLost(Counting count) {
+        if (count.lost() != null) {
+            var loss = count.lost();
+            throw broken("update-lost", "An update is lost.", loss.client().name() + " wrote " + loss.wrote() + " at "
+                    + Times.text(loss.event().time()) + ", when the number was already " + loss.was() + ".")
+                    .expected("set only if it has not changed since it was read", loss.wrote() + " written over " + loss.was())
+                    .upTo(count.trace(), loss.event()).because(loss.previous(), "This is the previous write.")
+                    .because(loss.event(), "The number was already " + loss.was() + ", so this write adds nothing.");
+        }
+        if (count.isComplete() || !count.hadTime()) return;
+        if (count.isQuiet()) {
+            Violation found = broken("client-stopped-too-early", "A client stopped too early.",
+                    "Every client is silent, but " + count.missing() + ".")
+                    .expected(inStore(count.wanted()), count.value()).in(count.trace());
+            throw ClientStory.of(found, count);
+        }
+        // That a client tries without end is another property; but an alarm that goes off forever adds nothing.
+        if (count.hasStopped()) throw gaveUp(count);
     }
 
     /** The sentence before it speaks of one client's additions, so this says whose number is meant. */
@@ -145,19 +154,23 @@ public final class LosslessExercise implements Exercise {
                     + "0`; count the addition if `set`, and call `attempt(value)` only if `left > 0`."})
     @DisplayName("No addition is made twice, even though requests and responses are lost")
     void nothingTwice(Trials<Node<?>> trials) {
-        trials.ifNever(ADDED).andOnce(LosslessExercise::sameTicket).each(trial -> {
+        trials.ifNever("did your clients raise the number above 1").andOnce(LosslessExercise::sameTicket).each(trial -> {
             var count = lossy(trial);
-            if (count.value() != 0) trial.acted();
+            if (count.value() > 1) trial.acted();               // the given code makes the first addition
             if (count.responsesLost() > 0) trial.saw("a lost response");
-            if (count.tooMany() == null) return;
-            Event step = count.tooMany();
-            NodeId client = count.culprit();
-            Violation found = broken("client-adds-too-much", "A client adds too much.",
-                    client + " had " + Plural.of(count.each(), "addition") + " to make; at "
-                    + Times.text(step.time()) + " the store makes one more for it.")
-                    .expected("at most " + count.each(), count.each() + 1).upTo(count.trace(), step);
-            throw ClientStory.of(found, count);
+            noneTwice(count);
         });
+    }
+
+    private static void noneTwice(Counting count) {
+        if (count.tooMany() == null) return;
+        Event step = count.tooMany();
+        NodeId client = count.culprit();
+        Violation found = broken("client-adds-too-much", "A client adds too much.",
+                client + " had " + Plural.of(count.each(), "addition") + " to make; at "
+                + Times.text(step.time()) + " the store makes one more for it.")
+                .expected("at most " + count.each(), count.each() + 1).upTo(count.trace(), step);
+        throw ClientStory.of(found, count);
     }
 
     private static void sameTicket(Trial<Node<?>> trial) {
@@ -240,6 +253,7 @@ public final class LosslessExercise implements Exercise {
     }
 
     private static void done(Counting count) {
+        if (!count.hadTime()) return;
         if (count.isQuiet()) {
             if (count.isComplete()) return;
             Violation found = broken("client-never-finishes", "A client never finishes.",
