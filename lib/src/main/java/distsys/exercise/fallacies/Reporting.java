@@ -5,6 +5,7 @@ import distsys.algo.fallacies.Gate;
 import distsys.algo.fallacies.Office;
 import distsys.algo.fallacies.Report.There;
 import distsys.algo.fallacies.Report.Where;
+import distsys.exercise.Eventually;
 import distsys.judge.grade.Trial;
 import distsys.model.Draws;
 import distsys.model.Node;
@@ -39,7 +40,8 @@ final class Reporting {
          */
         MOVING,
         /** The answer to a short message is held up until the till has sent a longer one to another gate, which is lost. */ OVERTAKEN,
-        /** The till is cut off for hundreds of alarms. */ OUTAGE
+        /** The till is cut off for hundreds of alarms. */ OUTAGE,
+        /** The gates move and letters may be forged, while the fault search loses, delays and duplicates messages. */ SEARCHED
     }
 
     /** A line in the books. */
@@ -56,6 +58,9 @@ final class Reporting {
     private static final int ALARMS_TO_SEE = 6;
     /** The two worlds in which nothing is left to chance have one till with this many sales. */
     private static final int SCRIPTED_SALES = 6;
+    private static final int SEARCHED_SALES = 16;
+    /** Enough for a till that answers each of a hundred late replies with all its sales. */
+    private static final long EVENTS_OF_SEARCH = 10_000;
     /** How long the outage lasts, and enough events for a till that tries throughout it as often as it may. */
     static final Duration OUTAGE = Duration.ofSeconds(30);
     private static final long EVENTS_OF_OUTAGE = 40_000;
@@ -71,13 +76,17 @@ final class Reporting {
     private final int most;
     /** The version that the first gate understands. */
     private final int version;
+    /** When the faults of a search ended; null in any other run. */
+    private final Duration healed;
 
     private Reporting(Trial<Node<?>> trial, World world) {
         Draws draws = trial.draws(1);
         boolean scripted = world == World.OVERTAKEN || world == World.OUTAGE;
-        for (int i = 0; i < (scripted ? 1 : trial.size()); i++) sales.add(drawn(scripted ? SCRIPTED_SALES : trial.length(), draws));
+        boolean searched = world == World.SEARCHED;
+        int length = searched ? 1 + trial.draws(7).nextInt(SEARCHED_SALES) : scripted ? SCRIPTED_SALES : trial.length();
+        for (int i = 0; i < (scripted || searched ? 1 : trial.size()); i++) sales.add(drawn(length, draws));
         version = switch (world) {
-            case MOVING -> 1 + draws.nextInt(2);
+            case MOVING, SEARCHED -> 1 + draws.nextInt(2);
             case CALM -> 1 + trial.draws(6).nextInt(2);
             default -> 1;
         };
@@ -85,6 +94,7 @@ final class Reporting {
         boolean movesAgain = trial.draws(4).chance(0.5);
         List<Duration> moves = switch (world) {
             case MOVING -> movesAgain ? List.of(first, second) : List.of(first);
+            case SEARCHED -> searchedMoves(trial.draws(8));
             case OVERTAKEN -> List.of(Duration.ofMillis(40), Duration.ofMillis(50));
             default -> List.of();
         };
@@ -102,13 +112,21 @@ final class Reporting {
         nodes.add(() -> new Gate(office, version, most + 1));
         List<NodeId> tills = new ArrayList<>();
         for (int i = 0; i < sales.size(); i++) tills.add(NodeId.of(TILLS + i));
-        int letters = world == World.FORGED ? 25 : 0;
-        Supplier<Node<?>> writes = () -> new Office(secret), forges = () -> new Forger(Duration.ofMillis(7), letters, tills);
+        int letters = world == World.FORGED ? 25 : searched && draws.chance(0.3) ? 6 : 0;
+        Duration every = Duration.ofMillis(searched ? 1 + draws.nextInt(100) : 7);
+        Supplier<Node<?>> writes = () -> new Office(secret), forges = () -> new Forger(every, letters, tills);
         nodes.add(1, officeAt == 1 ? writes : forges);
         nodes.add(officeAt == 1 ? forges : writes);
         for (List<Integer> ofTill : sales) nodes.add(trial.nodes(secret, ofTill));
+        if (searched) {
+            // Faults at the forger, or at a gate that never opens, would hit nothing that matters.
+            var network = new ArrayList<>(List.of(0, officeAt, TILLS));
+            for (int gate = GATE; gate <= GATE + moves.size(); gate++) network.add(gate);
+            trial.underFaults(Eventually.among(network));
+        }
         outcome = trial.run(losesMany ? network(world, trial.settings(), moves).withLoss(MANY).withEvents(EVENTS_OF_MANY)
                 : network(world, trial.settings(), moves), nodes);
+        healed = searched ? trial.healed() : null;
         readBooks();
     }
 
@@ -119,12 +137,24 @@ final class Reporting {
         this.most = most;
         officeAt = 1;
         forgerAt = 5;
+        healed = null;
         sales.add(euros);
         readBooks();
     }
 
     static Reporting of(Trial<Node<?>> trial, World world) {
         return trial.once(world, () -> new Reporting(trial, world));
+    }
+
+    /** Up to two, within the first round trips or after several alarms. */
+    private static List<Duration> searchedMoves(Draws draws) {
+        var moves = new ArrayList<Duration>();
+        Duration at = Duration.ZERO;
+        for (int left = draws.pick(List.of(0, 1, 1, 2, 2)); left > 0; left--) {
+            at = at.plusMillis(1 + draws.nextInt(draws.chance(0.5) ? 100 : 600));
+            moves.add(at);
+        }
+        return moves;
     }
 
     private Settings network(World world, Settings calm, List<Duration> moves) {
@@ -140,6 +170,8 @@ final class Reporting {
             case MOVING -> all.withLoss(0.1).withDuplication(0.1)
                     .withLatency(Distribution.exponential(Duration.ofMillis(1), Duration.ofMillis(6)))
                     .withFaults(faults);
+            case SEARCHED -> all.withEvents(EVENTS_OF_SEARCH).withFaults(faults)
+                    .withLatency(Distribution.uniform(Duration.ofMillis(1), Duration.ofMillis(10)));
             case OVERTAKEN -> {
                 faults.add(new Fault.Clog(Duration.ZERO, Duration.ofMillis(550), List.of(officeAt), List.of(TILLS)));
                 faults.add(new Fault.Cut(Duration.ZERO, Duration.ofMillis(600), List.of(TILLS), List.of(LAST), true));
@@ -196,7 +228,12 @@ final class Reporting {
 
     /** Whether nothing is left to happen. */
     boolean isQuiet() {
-        return outcome.ending() == Outcome.Ending.QUIET;
+        return healed == null ? outcome.ending() == Outcome.Ending.QUIET : Eventually.isQuiet(outcome);
+    }
+
+    /** Whether progress can be demanded of this run. */
+    boolean hadTime() {
+        return healed == null || Eventually.hadTime(outcome, healed);
     }
 
     /**

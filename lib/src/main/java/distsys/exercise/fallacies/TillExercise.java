@@ -12,6 +12,7 @@ import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
 import distsys.judge.grade.Scope;
+import distsys.judge.grade.Search;
 import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
@@ -74,9 +75,17 @@ import org.junit.jupiter.api.Order;
                 @Rule(value = "The registry is not asked again", mutant = "WaitsAfterRefusal")})
 public final class TillExercise implements Exercise {
 
+    private static final String BOOKED = "did a sale of a till of yours reach the books";
+
     /** A till may look at each of a thousand open sales for each message. */
     @Override public long steps(Scope scope) {
         return 2 * Exercise.super.steps(scope);
+    }
+
+    @Override public Search<?, ?> search() {
+        return Search.<Node<?>, Reporting>of(trial -> Reporting.of(trial, World.SEARCHED)).steps(60_000)
+                .checking("onceAndRight", TillExercise::rightAmounts).checking("notFooled", TillExercise::notTooEarly)
+                .checking("allBooked", TillExercise::finished);
     }
 
     @Order(1)
@@ -92,7 +101,7 @@ public final class TillExercise implements Exercise {
                         + "can overflow an int."})
     @DisplayName("Each sale is booked at most once, and with the right amount")
     void onceAndRight(Trials<Node<?>> trials) {
-        trials.ifNever("did a sale of a till of yours reach the books").andOnce(trial -> {
+        trials.ifNever(BOOKED).andOnce(trial -> {
             for (int version = 1; version <= 2; version++) rightAmounts(Scripts.busy(trial, version));
             rightAmounts(Scripts.restless(trial));
         }).each(trial -> {
@@ -149,6 +158,7 @@ public final class TillExercise implements Exercise {
     }
 
     static void notTooEarly(Reporting run) {
+        if (!run.hadTime()) return;
         // A till that asks without end is another property's business; but one that is silent books nothing, whatever else goes on.
         run.missing().forEach((till, sale) -> {
             Event last = run.last(till);
@@ -200,6 +210,7 @@ public final class TillExercise implements Exercise {
     }
 
     static void finished(Reporting run) {
+        if (!run.hadTime()) return;
         var missing = run.missing();
         if (run.isQuiet() && missing.isEmpty()) return;
         if (missing.isEmpty()) {
@@ -241,12 +252,12 @@ public final class TillExercise implements Exercise {
                         + "alarm well above 30 ms, and cancel it at the end."})
     @DisplayName("On a calm network a till sends one question, and as few messages as can hold its sales")
     void fewMessages(Trials<Node<?>> trials) {
-        trials.ifNever("did a till of yours send anything").andOnce(trial -> {
+        trials.ifNever(BOOKED).andOnce(trial -> {
             frugal(Scripts.busy(trial, 1));
             frugal(Scripts.narrow(trial));
         }).each(trial -> {
             var run = Reporting.of(trial, World.CALM);
-            if (run.tills().stream().anyMatch(till -> run.sentBy(till) > 0)) trial.acted();
+            if (!run.entries().isEmpty()) trial.acted();        // the given code already asks the registry
             NodeId till = run.tills().getFirst();
             trials.note("Last run: " + till + " sent " + Plural.of(run.sentBy(till), "message") + "; the limit is "
                     + run.fewest(till) + ".");
