@@ -16,6 +16,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Search;
 import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
@@ -95,8 +96,12 @@ import org.junit.jupiter.api.Order;
 public final class AppendExercise implements Exercise {
 
     private static final String WROTE = "did your primary write anything";
-    /** A message and its answer take no longer, with the least that a run waits. */
-    private static final Duration SOON = Duration.ofMillis(7);
+
+    @Override public Search<?, ?> search() {
+        return Search.of(Appends::searched).steps(30_000).checking("answers", AppendExercise::answered)
+                .checking("everywhere", AppendExercise::onAllReplicas).checking("end", AppendExercise::atTheEnd)
+                .checking("fills", AppendExercise::padded).checking("lease", AppendExercise::underLease);
+    }
 
     @Override public Description view() {
         var chunk = new Description.LogStrip(Template.of("{disk.chunk 0.blocks}"), null, null);
@@ -157,7 +162,7 @@ public final class AppendExercise implements Exercise {
                         none ? "A client waits forever." : "A client got two answers.", a.client() + " asked " + a.primary()
                         + " at " + Times.text(a.at()) + " to append " + a.data().name() + (none ? ", and never got an answer."
                         : ", and got " + a.answers().getFirst().message() + ", then " + a.answers().get(1).message() + "."))
-                        .upTo(run.trace, run.trace.lastBy((none ? a.at().plus(SOON.multipliedBy(2)) : a.answers().get(1).at())
+                        .upTo(run.trace, run.trace.lastBy((none ? run.settled(a.at().plus(Appends.SOON)) : a.answers().get(1).at())
                         .toNanos()))
                         .expected("one answer", a.answers().size());
                 throw new AppendStory(run.trace, a).answered(wrong, none ? 0 : 2, "");
@@ -171,7 +176,7 @@ public final class AppendExercise implements Exercise {
                 throw new AppendStory(run.trace, a).tell(wrong);
             }
             if (!(answer.message() instanceof Failed)) continue;
-            boolean led = run.leads(a.primary(), run.came(a));
+            boolean led = run.leads(a.primary(), a.chunk(), run.came(a));
             trial.saw(led ? "a disk that refuses" : "a primary without a lease");
             if (!led || run.refuses(null, a.at(), answer.at())) continue;
             var wrong = broken("append-failed-no-reason", "An append failed for no reason.",
@@ -196,29 +201,30 @@ public final class AppendExercise implements Exercise {
                         + "secondaries said ok for that very Mutation."})
     @DisplayName("Done means: all three replicas have the record at that offset, and keep it")
     void everywhere(Trials<Primary> trials) {
-        trials.ifNever("did your primary say Done").andOnce(Drill::slowSecondary).each(trial -> {
-            var run = Appends.of(trial);
-            for (Attempt a : run.attempts) {
-                for (Answer answer : a.answers()) {
-                    if (!(answer.message() instanceof Done(var data, int offset))) continue;
-                    trial.acted();
-                    Duration sent = run.sent(a, answer);
-                    for (NodeId replica : run.replicas()) {
-                        boolean had = has(run, replica, a, offset, sent);
-                        Duration wrong = had ? run.lost(replica, a, offset) : sent;
-                        if (had && has(run, replica, a, offset, Appends.END)) continue;
-                        var missing = broken("record-missing-where-should", "A record is missing where it should be.",
-                                a.primary() + " said at " + Times.text(sent) + " that "
-                                + data.name() + " is at block " + offset + " of chunk " + a.chunk() + ". " + (had
-                                ? replica + " had it there then, and lost it: something else was written over it."
-                                : replica + " did not have it there.")).upTo(run.trace, run.trace.lastBy(wrong.toNanos()))
-                                .expected("the record on all three replicas", "no record on " + replica);
-                        throw new AppendStory(run.trace, a).tell(missing).because(run.trace.lastBy(wrong.toNanos()),
-                                replica + (had ? " no longer had " : " did not have ") + data.name() + " at offset " + offset + ".");
-                    }
+        trials.ifNever("did your primary say Done").andOnce(Drill::slowSecondary).each(trial -> onAllReplicas(trial, Appends.of(trial)));
+    }
+
+    private static void onAllReplicas(Trial<Primary> trial, Appends run) {
+        for (Attempt a : run.attempts) {
+            for (Answer answer : a.answers()) {
+                if (!(answer.message() instanceof Done(var data, int offset))) continue;
+                trial.acted();
+                Duration sent = run.sent(a, answer);
+                for (NodeId replica : run.replicas()) {
+                    boolean had = has(run, replica, a, offset, sent);
+                    Duration wrong = had ? run.lost(replica, a, offset) : sent;
+                    if (had && has(run, replica, a, offset, run.end)) continue;
+                    var missing = broken("record-missing-where-should", "A record is missing where it should be.",
+                            a.primary() + " said at " + Times.text(sent) + " that "
+                            + data.name() + " is at block " + offset + " of chunk " + a.chunk() + ". " + (had
+                            ? replica + " had it there then, and lost it: something else was written over it."
+                            : replica + " did not have it there.")).upTo(run.trace, run.trace.lastBy(wrong.toNanos()))
+                            .expected("the record on all three replicas", "no record on " + replica);
+                    throw new AppendStory(run.trace, a).tell(missing).because(run.trace.lastBy(wrong.toNanos()),
+                            replica + (had ? " no longer had " : " did not have ") + data.name() + " at offset " + offset + ".");
                 }
             }
-        });
+        }
     }
 
     private static boolean has(Appends run, NodeId replica, Attempt a, int offset, Duration time) {
@@ -281,50 +287,51 @@ public final class AppendExercise implements Exercise {
                         + "immediately, whatever the disks say."})
     @DisplayName("NextChunk is the immediate answer if a record does not fit, and all three replicas are padded to the end")
     void fills(Trials<Primary> trials) {
-        trials.ifNever("did your primary say NextChunk").andOnce(Drill::sizes).each(trial -> {
-            var run = Appends.of(trial);
-            for (Attempt a : run.attempts) {
-                if (!a.answers().isEmpty() && a.answers().getFirst().message() instanceof Failed) hadRoom(run, a);
-                if (a.answers().isEmpty() || !(a.answers().getFirst().message() instanceof NextChunk)) continue;
-                trial.acted();
-                trial.saw("a record that does not fit");
-                Duration sent = run.sent(a, a.answers().getFirst()), came = run.came(a);
-                if (sent.compareTo(came) > 0) {
-                    var wrong = broken("next-chunk-comes-late", "NextChunk comes late.",
-                            a.primary() + " received " + a.data().name() + " at " + Times.text(came)
-                            + ", and did not say NextChunk until " + Times.text(sent) + ".")
-                            .upTo(run.trace, run.trace.lastBy(sent.toNanos()))
-                            .expected("NextChunk at " + Times.text(came), Times.text(sent));
-                    throw new AppendStory(run.trace, a).tell(wrong);
-                }
-                int before = run.at(a.primary(), a.chunk(), sent.minusNanos(1)).length();
-                if (before + a.data().blocks() <= Chunk.BLOCKS) {
-                    var wrong = broken("room", "There was room.",
-                            a.data().name() + " has " + a.data().blocks() + " blocks, and " + a.primary() + " had "
-                            + before + " of " + Chunk.BLOCKS + " blocks in chunk " + a.chunk() + ". It said NextChunk.")
-                            .upTo(run.trace, run.trace.lastBy(sent.toNanos()))
-                            .expected("an append", "NextChunk");
-                    throw new AppendStory(run.trace, a).tell(wrong);
-                }
-                for (NodeId replica : run.replicas()) {
-                    int length = run.at(replica, a.chunk(), sent.plus(SOON)).length();
-                    if (length == Chunk.BLOCKS || run.refuses(replica, Duration.ZERO, sent.plus(SOON))) continue;
-                    if (run.refuses(a.primary(), Duration.ZERO, sent)) continue;        // then it may leave the others alone, too
-                    var wrong = broken("replica-not-padded", "A replica was not padded.",
-                            a.primary() + " said NextChunk at " + Times.text(sent) + ". A little later "
-                            + replica + " had " + length + " blocks in chunk " + a.chunk() + ".")
-                            .expected(Chunk.BLOCKS, length).upTo(run.trace, run.trace.lastBy(sent.plus(SOON).toNanos()));
-                    throw new AppendStory(run.trace, a).answered(wrong, 1, replica + " was left with " + length + " blocks.");
-                }
+        trials.ifNever("did your primary say NextChunk").andOnce(Drill::sizes).each(trial -> padded(trial, Appends.of(trial)));
+    }
+
+    private static void padded(Trial<Primary> trial, Appends run) {
+        for (Attempt a : run.attempts) {
+            if (!a.answers().isEmpty() && a.answers().getFirst().message() instanceof Failed) hadRoom(run, a);
+            if (a.answers().isEmpty() || !(a.answers().getFirst().message() instanceof NextChunk)) continue;
+            trial.acted();
+            trial.saw("a record that does not fit");
+            Duration sent = run.sent(a, a.answers().getFirst()), came = run.came(a);
+            if (sent.compareTo(came) > 0) {
+                var wrong = broken("next-chunk-comes-late", "NextChunk comes late.",
+                        a.primary() + " received " + a.data().name() + " at " + Times.text(came)
+                        + ", and did not say NextChunk until " + Times.text(sent) + ".")
+                        .upTo(run.trace, run.trace.lastBy(sent.toNanos()))
+                        .expected("NextChunk at " + Times.text(came), Times.text(sent));
+                throw new AppendStory(run.trace, a).tell(wrong);
             }
-        });
+            int before = run.at(a.primary(), a.chunk(), sent.minusNanos(1)).length();
+            if (before + a.data().blocks() <= Chunk.BLOCKS) {
+                var wrong = broken("room", "There was room.",
+                        a.data().name() + " has " + a.data().blocks() + " blocks, and " + a.primary() + " had "
+                        + before + " of " + Chunk.BLOCKS + " blocks in chunk " + a.chunk() + ". It said NextChunk.")
+                        .upTo(run.trace, run.trace.lastBy(sent.toNanos()))
+                        .expected("an append", "NextChunk");
+                throw new AppendStory(run.trace, a).tell(wrong);
+            }
+            for (NodeId replica : run.replicas()) {
+                int length = run.at(replica, a.chunk(), run.settled(sent)).length();
+                if (length == Chunk.BLOCKS || run.refuses(replica, Duration.ZERO, run.settled(sent))) continue;
+                if (run.refuses(a.primary(), Duration.ZERO, sent)) continue;        // then it may leave the others alone, too
+                var wrong = broken("replica-not-padded", "A replica was not padded.",
+                        a.primary() + " said NextChunk at " + Times.text(sent) + ". After its messages had arrived, "
+                        + replica + " had " + length + " blocks in chunk " + a.chunk() + ".")
+                        .expected(Chunk.BLOCKS, length).upTo(run.trace, run.trace.lastBy(run.settled(sent).toNanos()));
+                throw new AppendStory(run.trace, a).answered(wrong, 1, replica + " was left with " + length + " blocks.");
+            }
+        }
     }
 
     /** A primary with a lease says Failed only of a record that fits. */
     private static void hadRoom(Appends run, Attempt a) {
         Duration came = run.came(a);
         int before = run.at(a.primary(), a.chunk(), came.minusNanos(1)).length();
-        if (before + a.data().blocks() <= Chunk.BLOCKS || !run.leads(a.primary(), came)) return;
+        if (before + a.data().blocks() <= Chunk.BLOCKS || !run.leads(a.primary(), a.chunk(), came)) return;
         var wrong = broken("client-not-sent-next-chunk", "The client was not sent to the next chunk.",
                 a.data().name() + " has " + a.data().blocks() + " blocks, and "
                 + a.primary() + ", which had the lease, had " + before + " of " + Chunk.BLOCKS + " blocks in chunk " + a.chunk() + ".")
@@ -343,29 +350,29 @@ public final class AppendExercise implements Exercise {
                 "Test leads(chunk) first in every append(…). If it is false, send Failed and return, without put(…) or forward(…)."})
     @DisplayName("Without a lease nothing is written, and the answer is Failed")
     void lease(Trials<Primary> trials) {
-        trials.ifNever(WROTE).andOnce(Drill::expiry).each(trial -> {
-            var run = Appends.of(trial);
-            for (Wrote w : run.writes) {
-                if (!w.orders()) continue;
-                trial.acted();
-                Duration time = Duration.ofNanos(w.event().time());
-                if (!run.follows(w.node(), time)) continue;
-                var wrong = broken("chunkserver-without-lease-wrote", "A chunkserver without a lease wrote.",
-                        w.node() + " wrote " + w.data().name() + " at " + Times.text(time)
-                        + ". " + (w.node().index() == 1 ? "Its lease had expired by " + Times.text(run.changes.plusMillis(3)) + "."
-                        : "It had no lease yet.")).upTo(run.trace, w.event())
-                        .expected("no write", "a write at " + w.node());
-                throw AppendStory.withoutLease(wrong, run.trace, w);
-            }
-            for (Attempt a : run.attempts) {
-                if (a.answers().isEmpty() || !(a.answers().getFirst().message() instanceof NextChunk)) continue;
-                Duration sent = run.sent(a, a.answers().getFirst());
-                if (!run.follows(a.primary(), sent)) continue;
-                var wrong = broken("chunkserver-without-lease-decided", "A chunkserver without a lease decided.",
-                        a.primary() + " said NextChunk at " + Times.text(sent)
-                        + " without a lease.").expected("Failed", "NextChunk").upTo(run.trace, run.trace.lastBy(sent.toNanos()));
-                throw new AppendStory(run.trace, a).tell(wrong);
-            }
-        });
+        trials.ifNever(WROTE).andOnce(Drill::expiry).each(trial -> underLease(trial, Appends.of(trial)));
+    }
+
+    private static void underLease(Trial<Primary> trial, Appends run) {
+        for (Wrote w : run.writes) {
+            if (!w.orders()) continue;
+            trial.acted();
+            Duration time = Duration.ofNanos(w.event().time());
+            if (!run.follows(w.node(), w.chunk(), time)) continue;
+            var wrong = broken("chunkserver-without-lease-wrote", "A chunkserver without a lease wrote.",
+                    w.node() + " wrote " + w.data().name() + " at " + Times.text(time)
+                    + ", when it held no lease on chunk " + w.chunk() + ".").upTo(run.trace, w.event())
+                    .expected("no write", "a write at " + w.node());
+            throw AppendStory.withoutLease(wrong, run.trace, w);
+        }
+        for (Attempt a : run.attempts) {
+            if (a.answers().isEmpty() || !(a.answers().getFirst().message() instanceof NextChunk)) continue;
+            Duration sent = run.sent(a, a.answers().getFirst());
+            if (!run.follows(a.primary(), a.chunk(), sent)) continue;
+            var wrong = broken("chunkserver-without-lease-decided", "A chunkserver without a lease decided.",
+                    a.primary() + " said NextChunk at " + Times.text(sent)
+                    + " without a lease.").expected("Failed", "NextChunk").upTo(run.trace, run.trace.lastBy(sent.toNanos()));
+            throw new AppendStory(run.trace, a).tell(wrong);
+        }
     }
 }

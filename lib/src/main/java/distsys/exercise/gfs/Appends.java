@@ -14,18 +14,24 @@ import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Distribution;
 import distsys.run.Fault;
+import distsys.run.FaultModel;
+import distsys.run.FaultModel.Failure;
 import distsys.run.Outcome;
+import distsys.run.Settings;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.LogLine;
+import distsys.trace.MessageText;
 import distsys.trace.Trace;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * A few clients append to the same file on three chunkservers of the learner's class, of which one or two have a full disk for a while.
@@ -40,7 +46,12 @@ final class Appends {
     private static final int LARGE = 1_000;
     /** Between two leases lies more time than any message takes. */
     private static final Duration GAP = Duration.ofMillis(20);
-    static final Duration END = Duration.ofSeconds(3);
+    private static final Duration END = Duration.ofSeconds(3);
+    /** A message and its answer take no longer, with the least that a run waits, unless the search holds them up. */
+    static final Duration SOON = Duration.ofMillis(7);
+    private static final Distribution LATENCY = Distribution.uniform(Duration.ofNanos(100_000), Duration.ofMillis(3));
+    /** In the search, so few chunks have a lease, and a client stops after so many attempts. That keeps its runs short. */
+    private static final int SEARCHED_CHUNKS = 4, SEARCHED_ATTEMPTS = 10;
     private static final Pattern WROTE = Pattern.compile("chunk (\\d{1,9}): (\\S+) at (\\d{1,9}), (\\d{1,9})");
 
     /** A client's attempt to append something, and the answers it got, in the run's time. */
@@ -56,16 +67,22 @@ final class Appends {
      */
     record Wrote(Event event, NodeId node, int chunk, Data data, int offset, int length, boolean orders) {}
 
-    /** Makes the first chunkserver the primary of everything, and later the second. */
+    /** A chunkserver got the lease of a chunk, or lost it. */
+    private record LeaseChange(NodeId node, int chunk, long time, boolean holds) {}
+
+    /** Makes the first chunkserver the primary of everything, and later grants a lease without end. */
     private static final class Granter extends Node<Object> {
         private record Change() {}
 
-        private final int first;
+        private final int first, chunks, nextPrimary, nextVersion;
         private final Duration lasts;
 
-        Granter(int first, Duration lasts) {
+        Granter(int first, int chunks, Duration lasts, int nextPrimary, int nextVersion) {
             this.first = first;
+            this.chunks = chunks;
             this.lasts = lasts;
+            this.nextPrimary = nextPrimary;
+            this.nextVersion = nextVersion;
         }
 
         @Override protected void start() {
@@ -76,13 +93,13 @@ final class Appends {
         private void grant(int primary, int version, int millis) {
             var secondaries = new ArrayList<>(members().subList(1, 4));
             secondaries.remove(members().get(primary));
-            for (int chunk = first; chunk < first + CHUNKS; chunk++) {
+            for (int chunk = first; chunk < first + chunks; chunk++) {
                 send(members().get(primary), new Lease(chunk, version, List.copyOf(secondaries), millis));
             }
         }
 
         @Override protected void receive(NodeId from, Object message) {
-            if (message instanceof Change) grant(2, 2, 0);
+            if (message instanceof Change) grant(nextPrimary, nextVersion, 0);
         }
     }
 
@@ -93,16 +110,17 @@ final class Appends {
     private static final class Customer extends Node<Object> {
         private record Next() {}
 
-        private final int records;
+        private final int records, mostAttempts;
         private final Duration moves;
         private final List<Attempt> attempts = new ArrayList<>();
         private int number, chunk;
         private boolean again;
         private Data data;
 
-        Customer(int first, int records, Duration moves) {
+        Customer(int first, int records, int mostAttempts, Duration moves) {
             chunk = first;
             this.records = records;
+            this.mostAttempts = mostAttempts;
             this.moves = moves;
         }
 
@@ -129,6 +147,7 @@ final class Appends {
                 case Failed failed -> { }
                 default -> throw new IllegalArgumentException("a client does not understand " + message);
             }
+            if (attempts.size() == mostAttempts) return;
             // Half of them try again immediately, while the answers to the first attempt may still be on their way to the primary.
             Duration pause = random().delay(Duration.ZERO, Duration.ofMillis(8));
             if (data != null || number < records) after(random().chance(0.5) ? Duration.ofNanos(1) : pause, new Next());
@@ -161,60 +180,105 @@ final class Appends {
     final Trace trace;
     final List<Attempt> attempts = new ArrayList<>();
     final List<Wrote> writes;
-    /** When the first primary's lease runs out at the latest, and when the second may begin. */
-    final Duration changes;
-    private final List<Fault.DiskFull> full = new ArrayList<>();
+    /** Nothing happens after this time. */
+    final Duration end;
+    private final List<Fault.DiskFull> full;
+    private final boolean isSearched;
+    private final List<LeaseChange> leases = new ArrayList<>();
 
-    private Appends(Trial<Primary> trial) {
-        Keyed draws = trial.draws(1);
-        int first = draws.chance(0.5) ? LARGE : 0;
-        changes = Duration.ofMillis(20 + draws.nextInt(15 * trial.length()));
-        Duration fills = Duration.ofMillis(10 + draws.nextInt(15 * trial.length()));
-        var disk = new Fault.DiskFull(fills, fills.plusMillis(10 + draws.nextInt(20)), 1 + draws.nextInt(3));
-        full.add(disk);
-        var nodes = servers(trial, first);
-        for (int i = 0; i < trial.size(); i++) {
-            Duration moves = changes.plusMillis(draws.nextInt(50) - 10);
-            nodes.add(() -> new Customer(first, trial.length(), moves));
-        }
-        // The third chunkserver is always a secondary, so now and then both secondaries refuse the same record.
-        if (disk.node() != 3 && draws.chance(0.5)) full.add(new Fault.DiskFull(disk.at(), disk.until(), 3));
-        trace = run(trial, Distribution.uniform(Duration.ofNanos(100_000), Duration.ofMillis(3)), nodes);
-        writes = writes(trace);
-    }
-
-    /** One client, and nothing goes wrong. */
-    private Appends(Trial<Primary> trial, Supplier<? extends Node<?>> client) {
-        changes = Duration.ofSeconds(1);
-        var nodes = servers(trial, 0);
-        nodes.add(client);
-        trace = run(trial, Distribution.constant(Duration.ofMillis(1)), nodes);
-        writes = writes(trace);
-    }
-
-    private List<Supplier<? extends Node<?>>> servers(Trial<Primary> trial, int first) {
-        var nodes = new ArrayList<Supplier<? extends Node<?>>>();
-        nodes.add(() -> new Granter(first, changes));
-        for (int i = 0; i < 3; i++) nodes.add(trial.nodes());
-        return nodes;
-    }
-
-    private Trace run(Trial<Primary> trial, Distribution latency, List<Supplier<? extends Node<?>>> nodes) {
-        Outcome<Node<?>> outcome = trial.run(trial.settings().withLatency(latency).withFaults(List.copyOf(full)).withUntil(END), nodes);
+    private Appends(Outcome<Node<?>> outcome, List<Fault.DiskFull> full, boolean isSearched) {
+        this.full = full;
+        this.isSearched = isSearched;
+        trace = outcome.trace();
+        end = isSearched ? Duration.ofNanos(outcome.end()) : END;
         for (Node<?> node : outcome.nodes()) {
             if (node instanceof Customer customer) attempts.addAll(customer.attempts);
             if (node instanceof Impatient impatient) attempts.addAll(impatient.attempts);
         }
-        return outcome.trace();
+        writes = writes(trace);
+        readLeases();
+    }
+
+    private static Appends drawn(Trial<Primary> trial) {
+        Keyed draws = trial.draws(1);
+        int first = draws.chance(0.5) ? LARGE : 0;
+        Duration changes = Duration.ofMillis(20 + draws.nextInt(15 * trial.length()));
+        Duration fills = Duration.ofMillis(10 + draws.nextInt(15 * trial.length()));
+        var disk = new Fault.DiskFull(fills, fills.plusMillis(10 + draws.nextInt(20)), 1 + draws.nextInt(3));
+        var full = new ArrayList<>(List.of(disk));
+        var nodes = servers(trial, () -> new Granter(first, CHUNKS, changes, 2, 2));
+        for (int i = 0; i < trial.size(); i++) {
+            Duration moves = changes.plusMillis(draws.nextInt(50) - 10);
+            nodes.add(() -> new Customer(first, trial.length(), Integer.MAX_VALUE, moves));
+        }
+        // The third chunkserver is always a secondary, so now and then both secondaries refuse the same record.
+        if (disk.node() != 3 && draws.chance(0.5)) full.add(new Fault.DiskFull(disk.at(), disk.until(), 3));
+        return new Appends(trial.run(settings(trial, LATENCY, full), nodes), full, false);
+    }
+
+    /**
+     * A run of the fault search, which holds messages up while disks refuse and the lease lapses. The task loses no message. The first
+     * chunkserver stays the primary, because a successor would reject its late mutations, for which the task has no rule.
+     */
+    static Appends searched(Trial<Primary> trial) {
+        Keyed draws = trial.draws(2);
+        var full = new ArrayList<Fault.DiskFull>();
+        for (int server = 1; server <= 3; server++) {
+            Duration fills = Duration.ofMillis(10 + draws.nextInt(120));
+            if (draws.chance(0.5)) full.add(new Fault.DiskFull(fills, fills.plusMillis(2 + draws.nextInt(40)), server));
+        }
+        // A secondary never answers a mutation whose predecessor is overtaken by a newer version. So that needs links that keep order.
+        boolean isNewVersion = draws.chance(0.4);
+        Duration lasts = Duration.ofMillis(15 + draws.nextInt(200));
+        var nodes = servers(trial, () -> new Granter(0, SEARCHED_CHUNKS, lasts, 1, isNewVersion ? 2 : 1));
+        for (int left = 2 + draws.nextInt(2); left > 0; left--) {
+            nodes.add(() -> new Customer(0, SEARCHED_ATTEMPTS, SEARCHED_ATTEMPTS, ChronoUnit.FOREVER.getDuration()));
+        }
+        // Such links would release held requests at the same instant, and the claims tell attempts apart by their times.
+        List<Integer> network = IntStream.range(1, isNewVersion || draws.chance(0.5) ? 4 : nodes.size()).boxed().toList();
+        trial.underFaults(FaultModel.among(network).only(Failure.DELAY).timingOutAfter(GAP).recoveringWithin(END));
+        return new Appends(trial.run(settings(trial, LATENCY, full).withFifo(isNewVersion), nodes), full, true);
+    }
+
+    private static List<Supplier<? extends Node<?>>> servers(Trial<Primary> trial, Supplier<Granter> master) {
+        var nodes = new ArrayList<Supplier<? extends Node<?>>>();
+        nodes.add(master);
+        for (int i = 0; i < 3; i++) nodes.add(trial.nodes());
+        return nodes;
+    }
+
+    private static Settings settings(Trial<Primary> trial, Distribution latency, List<Fault.DiskFull> full) {
+        return trial.settings().withLatency(latency).withFaults(List.copyOf(full)).withUntil(END);
+    }
+
+    private void readLeases() {
+        var versions = new HashMap<String, String>();
+        for (Event e : trace.events()) {
+            boolean isGrant = e.kind() == Kind.DELIVER && e.from().index() == 0 && e.type().equals("Lease");
+            if (!isGrant && !(e.kind() == Kind.FIRE && e.type().equals("Over"))) continue;
+            // An answer may have a timer of the same name.
+            MessageText message = e.message();
+            if (!message.has("chunk") || !message.has("version")) continue;
+            String replica = e.node() + " " + message.text("chunk"), version = message.text("version");
+            if (isGrant) versions.put(replica, version);
+            if (version.equals(versions.get(replica))) {
+                leases.add(new LeaseChange(e.node(), (int) message.number("chunk"), e.time(), isGrant));
+            }
+        }
     }
 
     /** A run in which a second attempt arrives before the first has been answered. */
     static Appends overlapping(Trial<Primary> trial) {
-        return trial.once("overlapping", () -> new Appends(trial, Impatient::new));
+        return trial.once("overlapping", () -> {
+            var nodes = servers(trial, () -> new Granter(0, CHUNKS, Duration.ofSeconds(1), 2, 2));
+            nodes.add(Impatient::new);
+            Settings calm = settings(trial, Distribution.constant(Duration.ofMillis(1)), List.of());
+            return new Appends(trial.run(calm, nodes), List.of(), false);
+        });
     }
 
     static Appends of(Trial<Primary> trial) {
-        return trial.once("appends", () -> new Appends(trial));
+        return trial.once("appends", () -> drawn(trial));
     }
 
     /** What chunkservers say of their disks: a learner's node may live in another process, and cannot be asked. */
@@ -267,14 +331,26 @@ final class Appends {
                 && disk.at().compareTo(to) <= 0 && disk.until().compareTo(from) >= 0);
     }
 
-    /** Whether this chunkserver is surely the primary at this time; a lease takes up to 3 ms to arrive. */
-    boolean leads(NodeId node, Duration time) {
-        return node.index() == 1 ? time.compareTo(changes) < 0 : time.compareTo(changes.plus(GAP).plusMillis(3)) > 0;
+    /** Whether this chunkserver is surely the chunk's primary at this time. */
+    boolean leads(NodeId node, int chunk, Duration time) {
+        return holdsLease(node, chunk, time.toNanos() - 1) && holdsLease(node, chunk, time.toNanos());
     }
 
-    /** Whether this chunkserver is surely not the primary at this time. */
-    boolean follows(NodeId node, Duration time) {
-        return node.index() == 1 ? time.compareTo(changes.plusMillis(3)) > 0 : time.compareTo(changes.plus(GAP)) < 0;
+    /** Whether this chunkserver is surely not the chunk's primary at this time. */
+    boolean follows(NodeId node, int chunk, Duration time) {
+        return !holdsLease(node, chunk, time.toNanos() - 1) && !holdsLease(node, chunk, time.toNanos());
+    }
+
+    private boolean holdsLease(NodeId node, int chunk, long time) {
+        for (LeaseChange change : leases.reversed()) {
+            if (change.chunk == chunk && change.time <= time && change.node.equals(node)) return change.holds;
+        }
+        return false;
+    }
+
+    /** By when the replicas have acted on what was sent to them at this time. */
+    Duration settled(Duration sent) {
+        return isSearched ? end : sent.plus(SOON);
     }
 
     /** When something else was written over this record. */
@@ -284,7 +360,7 @@ final class Appends {
             boolean later = w.event.time() > attempt.at.toNanos();
             if (over && later && w.node.equals(node) && w.chunk == attempt.chunk) return Duration.ofNanos(w.event.time());
         }
-        return END;
+        return end;
     }
 
     /** When the primary received this attempt; at the end if it has not. */
@@ -293,7 +369,7 @@ final class Appends {
             boolean asked = attempt.client.equals(e.from()) && attempt.primary.equals(e.node()) && e.type().equals("Append");
             if (asked && trace.event(e.cause()).time() == attempt.at.toNanos()) return Duration.ofNanos(e.time());
         }
-        return END;
+        return end;
     }
 
     /** Whether the primary itself wrote the record there in reply to this attempt. */
