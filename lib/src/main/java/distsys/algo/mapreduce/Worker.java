@@ -59,6 +59,8 @@ public final class Worker<V> extends Node<Object> {
     private final TreeMap<Integer, Double> bytesEach = new TreeMap<>();
     private final List<MapTask> mapping = new ArrayList<>();
     private final TreeMap<Integer, Gathering<V>> reducing = new TreeMap<>();
+    /** The files of its unconfirmed writes. A confirmation can also be meant for this worker's previous life. */
+    private final transient List<String> writing = new ArrayList<>();
     private long read, copied;
 
     public Worker(Job<V> job, List<Split> input) {
@@ -189,10 +191,12 @@ public final class Worker<V> extends Node<Object> {
         List<Pair<V>> result = gathering.result();
         int half = result.size() / 2;
         List<Pair<V>> lines = which == 0 ? result.subList(0, half) : result.subList(half, result.size());
+        writing.add(gathering.file());
         send(user(), new Write(gathering.file(), List.copyOf(lines), gathering.bytes() / 2));
     }
 
     private void written(String file) {
+        if (!writing.remove(file)) return;
         for (int part : reducing.keySet()) {
             Gathering<V> gathering = reducing.get(part);
             if (!file.equals(gathering.file())) continue;

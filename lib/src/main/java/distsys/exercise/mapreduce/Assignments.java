@@ -5,41 +5,65 @@ import static distsys.judge.grade.Violation.broken;
 import distsys.model.NodeId;
 import distsys.trace.Event;
 import distsys.trace.Kind;
-import java.time.Duration;
+import distsys.trace.Times;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.function.Predicate;
 
-/** Rules of the stages that a master can break and still finish the job. Each suits only a {@link Plan} of the kind that it describes. */
+/** Rules about who gets which task, which a master can break and still finish the job. */
 final class Assignments {
 
     private Assignments() {}
 
-    /** No task is waiting between a crash and its timeout, and no worker restarts. */
     static void avoidTheDead(Shift shift) {
-        for (Event crash : shift.trace().keptOfKind(Kind.CRASH)) {
-            for (Event given : duringJob(shift)) {
-                if (given.seq() < crash.seq() || !given.to().equals(crash.node())) continue;
-                var wrong = broken("dead-worker-gets-task", "A dead worker gets a task.",
-                        "Long after its last heartbeat, " + MasterStory.assignment(given))
-                        .expected("no task for " + given.to(), Tasks.name(given)).upTo(shift.trace(), given);
-                throw new MasterStory(shift).silence(wrong, given.to(), given.time()).because(given, MasterStory.assignment(given));
-            }
+        avoid(shift, given -> shift.tasks().contact().isDead(given.to(), given));
+    }
+
+    /** Stricter, but only for a {@link Plan} in which no task is waiting between a crash and its timeout, and no worker restarts. */
+    static void avoidTheCrashed(Shift shift) {
+        List<Event> crashes = shift.trace().keptOfKind(Kind.CRASH);
+        avoid(shift, given -> crashes.stream().anyMatch(crash -> crash.seq() < given.seq() && crash.node().equals(given.to())));
+    }
+
+    private static void avoid(Shift shift, Predicate<Event> goesToTheDead) {
+        for (Event given : duringJob(shift)) {
+            if (!goesToTheDead.test(given)) continue;
+            var wrong = broken("dead-worker-gets-task", "A dead worker gets a task.",
+                    "Long after its last heartbeat, " + MasterStory.assignment(given))
+                    .expected("no task for " + given.to(), Tasks.name(given)).upTo(shift.trace(), given);
+            throw new MasterStory(shift).silence(wrong, given.to(), given.time()).because(given, MasterStory.assignment(given));
         }
     }
 
-    /** From this time on, no task is lost or given up. */
-    static void avoidTheBusy(Shift shift, Duration from) {
+    static void avoidTheBusy(Shift shift) {
         var previous = new HashMap<NodeId, Event>();
         for (Event given : duringJob(shift)) {
-            Event before = given.time() < from.toNanos() ? null : previous.put(given.to(), given);
-            if (before == null) continue;
-            boolean isDone = shift.tasks().done().stream()
-                    .anyMatch(e -> e.from().equals(given.to()) && before.seq() < e.seq() && e.seq() < given.seq());
-            if (isDone) continue;
+            Event before = previous.put(given.to(), given);
+            if (before == null || !shift.tasks().contact().isRunning(before, given)) continue;
             String busy = given.to() + " was still running " + Tasks.name(before) + ".";
             throw broken("busy-worker-gets-task", "A busy worker gets a task.",
                     busy).expected("one task at a time", "two").upTo(shift.trace(), before, given)
                     .because(before, MasterStory.assignment(before)).because(given, busy);
+        }
+    }
+
+    /** While a task's only execution is running, there is no second one for a minute, whatever happens to other workers. */
+    static void areNotEarly(Shift shift) {
+        Contact contact = shift.tasks().contact();
+        var latest = new HashMap<String, Event>();
+        var shared = new HashSet<String>();
+        for (Event given : duringJob(shift)) {
+            String task = Tasks.name(given);
+            Event first = latest.put(task, given);
+            if (first == null || contact.loss(first.to(), first, given) != null || !shared.add(task)) continue;
+            if (given.time() - first.time() >= MasterExercise.LATE - MasterExercise.ROUNDING) continue;
+            if (!contact.isRunning(first, given) || !shift.tasks().reports(task, given).isEmpty()) continue;
+            var wrong = broken("task-given-out-again", "A task was given out again too early.",
+                    "At " + Times.text(first.time()) + " " + MasterStory.assignment(first) + " It was still running that task at "
+                    + Times.text(given.time()) + ", when " + given.to() + " got it, too.")
+                    .expected("a minute in between", Times.text(given.time() - first.time())).upTo(shift.trace(), first, given);
+            throw new MasterStory(shift).repeated(wrong, first, given);
         }
     }
 
@@ -60,7 +84,7 @@ final class Assignments {
     }
 
     /** Heartbeats stop when the job is over, so what a master does after that means nothing. */
-    private static List<Event> duringJob(Shift shift) {
+    static List<Event> duringJob(Shift shift) {
         return shift.tasks().given().stream().filter(e -> shift.finished() == null || e.time() < shift.finished().toNanos()).toList();
     }
 }

@@ -13,7 +13,7 @@ import java.util.List;
 final class Deadlines {
 
     /** A master may look at its clock only once a second, and hand out tasks only once a second. In nanoseconds. */
-    private static final long PROMPT = 2_500_000_000L;
+    static final long PROMPT = 2_500_000_000L;
 
     private Deadlines() {}
 

@@ -11,6 +11,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Search;
 import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
@@ -68,7 +69,8 @@ import org.junit.jupiter.api.Order;
                 "Failed(task): the sender could not fetch a region, and gave up its reduce task"},
         rules = {@Rule(value = "A worker is dead after 20 seconds of silence", mutant = "Sluggish"),
                 @Rule(value = "It is not dead any sooner", mutant = "AlmostPatient"),
-                @Rule(value = "It gets no more tasks", mutant = "DeadStaysFree"),
+                @Rule(value = "A report ends a silence, too", mutant = "OnlyHeartbeats"),
+                @Rule(value = "A dead worker gets no more tasks", mutant = "DeadStaysFree"),
                 @Rule(value = "Its running task is redone", mutant = "KeepsTask"),
                 @Rule(value = "Its completed map tasks are redone", mutant = "KeepsMaps"),
                 @Rule(value = "Those of other workers are not", mutant = "RedoesAllMaps"),
@@ -113,9 +115,15 @@ public final class MasterExercise implements Exercise {
     /** After this time a silent worker is dead, in nanoseconds. */
     private static final long SILENT = 20_000_000_000L;
     /** A master may round its clock, and may look at it only with each heartbeat. In nanoseconds. */
-    private static final long ROUNDING = 100_000_000L, SLACK = 6_000_000_000L;
+    static final long ROUNDING = 100_000_000L, SLACK = 6_000_000_000L;
     /** So many events of a run that does not end are shown. */
     private static final int BEGINNING = 60;
+
+    @Override public Search<?, ?> search() {
+        return Search.of(MasterSearch::run).onlyIf(MasterSearch::isFair).steps(50_000)
+                .checking("crashes", (trial, run) -> run.recovers(trial)).checking("whole", run -> publishes(run.shift()))
+                .checking("slow", MasterSearch::backsUp);
+    }
 
     @Override public Description view() {
         List<Description.Rule> labels = List.of(label("MapTask", "map {number}"), label("ReduceTask", "reduce {part}"),
@@ -244,7 +252,15 @@ public final class MasterExercise implements Exercise {
             @Rule(value = "A worker that starts again gets tasks again", mutant = "OnlyOnce"),
             @Rule(value = "It gets them however often it has crashed", mutant = "Blacklists"),
             @Rule(value = "A worker that was considered dead and sends Alive gets tasks again", mutant = "NeverTakesBack"),
-            @Rule(value = "A reduce task that a worker gives up is done again", mutant = "IgnoresFailed")},
+            @Rule(value = "A reduce task that a worker gives up is done again", mutant = "IgnoresFailed"),
+            @Rule(value = "No new reduce task starts until the lost map tasks are redone", mutant = "ReducesAnyway"),
+            @Rule(value = "Running reduce tasks carry on when another worker dies", mutant = "RestartsReduces"),
+            @Rule(value = "A completed map task is redone only if its worker has restarted or timed out", mutant = "DistrustsAll"),
+            @Rule(value = "A heartbeat does not free a busy worker", mutant = "ReturnsAgainAndAgain"),
+            @Rule(value = "The result of a forgotten worker is accepted", mutant = "IgnoresDeadResults"),
+            @Rule(value = "Failed frees a forgotten worker", mutant = "IgnoresDeadFailure"),
+            @Rule(value = "A Done for a completed map task frees its worker", mutant = "IgnoresLaterMap"),
+            @Rule(value = "So does a Done for a completed part", mutant = "IgnoresLaterReduce")},
             hints = {
                 "Find the workers that crashed or fell silent. What were they running, what had they finished, and what was given out "
                         + "again?",
@@ -262,14 +278,16 @@ public final class MasterExercise implements Exercise {
             if (shift.trace().ofKind(distsys.trace.Kind.CRASH).stream().anyMatch(e -> e.time() < end)) trial.saw("a crash before the end");
             if (shift.hadCut(shift.finished())) trial.saw("a worker that is cut off");
             Tasks tasks = shift.tasks();
-            for (Event e : tasks.given()) if (e.time() < end) isNeeded(shift, e);
+            forgetsNoOthers(shift);
             // Only map tasks: a reduce task may have to wait for lost map output.
             var overdue = tasks.overdue(end, IDLE, (e, at) -> e.type().equals("MapTask") && e.time() <= at
                     && at - tasks.lastHeard(e.to(), at) >= SILENT + SLACK);
-            if (overdue == null) return;
-            long silent = tasks.lastHeard(overdue.given().to(), overdue.heartbeat().time());
-            throw waits("task-stays-with-dead-worker", "A task stays with a dead worker.",
-                    shift, overdue, "The master last heard from it at " + Times.text(silent) + ".");
+            if (overdue != null) {
+                long silent = tasks.lastHeard(overdue.given().to(), overdue.heartbeat().time());
+                throw waits("task-stays-with-dead-worker", "A task stays with a dead worker.",
+                        shift, overdue, "The master last heard from it at " + Times.text(silent) + ".");
+            }
+            forgetsTheLost(shift);
         });
         if (ends.getCount() > 0) {
             trials.note("Your slowest job in a random run took " + Times.text(ends.getMax()) + "; the limit is "
@@ -283,16 +301,37 @@ public final class MasterExercise implements Exercise {
         Deadlines.keepsBusy(complete(trial, Plan.restarts()), Duration.ofSeconds(3), "The only worker crashed and restarted many times.");
         Deadlines.keepsBusy(complete(trial, Plan.longOutage()), Duration.ofSeconds(999),
                 "The only worker was cut off twice, the second time for a quarter of an hour.");
-        complete(trial, Plan.doneFromTheDead());
+        Shift done = complete(trial, Plan.doneFromTheDead());
+        Results.areAccepted(done);
+        Deadlines.keepsBusy(done, Duration.ofSeconds(41), "The only worker was cut off, and kept working.");
+        Deadlines.keepsBusy(complete(trial, Plan.failedFromTheDead()), Duration.ofMillis(37_300),
+                "n2 crashed, and n3 was cut off while it waited for a region.");
+        Assignments.avoidTheBusy(complete(trial, Plan.shortOutage()));
+        Assignments.areNotEarly(complete(trial, Plan.bystanderDies()));
+        Assignments.areNeeded(complete(trial, Plan.fetchFails()));
+        complete(trial, Plan.mappedTwice());
+        complete(trial, Plan.backupDies());
     }
 
-    /** Only what is lost is done again. Failed does not say which source was missing, so after it a master may distrust all of them. */
+    /** The master relies neither on a dead worker nor on lost output. */
+    static void forgetsTheLost(Shift shift) {
+        Assignments.avoidTheDead(shift);
+        Results.areNotLost(shift);
+    }
+
+    /** A worker that stays in contact keeps its task and its map output. */
+    static void forgetsNoOthers(Shift shift) {
+        Assignments.areNeeded(shift);
+        Assignments.avoidTheBusy(shift);
+    }
+
+    /** Only what is lost is done again. */
     static void isNeeded(Shift shift, Event given) {
-        Event renamed = shift.tasks().renamed(given), mapped = shift.tasks().mapped(given);
-        boolean isKept = mapped != null && !shift.hadFault(mapped.from(), given.time()) && !shift.tasks().anyFailed(given);
+        Event renamed = shift.tasks().renamed(given), mapped = shift.tasks().kept(Tasks.name(given), given);
+        boolean isKept = mapped != null;
         if (renamed == null && !isKept) return;
         String why = isKept ? mapped.from() + " had reported it as done at " + Times.text(mapped.time())
-                + ", and had neither crashed nor been cut off."
+                + ", and had neither restarted nor missed a heartbeat since."
                 : "the master had renamed its result at " + Times.text(renamed.time()) + ", and a shared file survives a crash.";
         throw broken("task-done-again", "A task is done again although nothing of it was lost.",
                 "At " + Times.text(given.time()) + " " + given.to() + " got "
@@ -306,7 +345,11 @@ public final class MasterExercise implements Exercise {
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A file of the result is complete whenever a reader looks at it", mutant = "NoRename"),
             @Rule(value = "A task that is done twice is in the result once", mutant = "OneFile"),
-            @Rule(value = "It counts once towards Finished, too", mutant = "CountsReports")},
+            @Rule(value = "It counts once towards Finished, too", mutant = "CountsReports"),
+            @Rule(value = "Every execution of a reduce task gets a new file name", mutant = "ReusesFailedName"),
+            @Rule(value = "A part is renamed at its first Done", mutant = "RenamesAtEnd"),
+            @Rule(value = "A later Done for that part causes no Rename", mutant = "RenamesTwice"),
+            @Rule(value = "Nor does it cause another Finished", mutant = "FinishesTwice")},
             hints = {
                 "Look at the file in the report. Which attempts wrote to it, and when did it get its name, if at all?",
                 "An attempt can stop halfway, or run beside another. So each writes its own file, and an atomic rename publishes it.",
@@ -316,15 +359,22 @@ public final class MasterExercise implements Exercise {
     void whole(Trials<Node<?>> trials) {
         trials.ifNever("was there a file of the result").andOnce(trial -> {
             var shift = new Shift(trial, Plan.reducedTwice());
-            for (Version v : shift.versions()) wrong(shift, v);
+            publishes(shift);
             if (shift.finished() != null) hasAllFiles(shift);
+            for (Plan plan : List.of(Plan.slowReducer(), Plan.diesBeforeShuffle())) publishes(new Shift(trial, plan));
         }).each(trial -> {
             for (World world : List.of(World.CRASHES, World.SLOW)) {
                 Shift shift = Shift.of(trial, world);
                 if (!shift.versions().isEmpty()) trial.acted();
-                for (Version v : shift.versions()) wrong(shift, v);
+                publishes(shift);
             }
         });
+    }
+
+    private static void publishes(Shift shift) {
+        for (Version v : shift.versions()) wrong(shift, v);
+        Assignments.haveNewFiles(shift);
+        Results.arePublishedOnce(shift);
     }
 
     @Order(5)
@@ -334,7 +384,11 @@ public final class MasterExercise implements Exercise {
             @Rule(value = "Nor much later, if a worker is free", mutant = "Hesitant"),
             @Rule(value = "If no worker is free then, it goes to the first one that is", mutant = "OneChance"),
             @Rule(value = "The minute starts again with each task", mutant = "OnceLateAlwaysLate"),
-            @Rule(value = "It is given to one more worker, not to several", mutant = "BackupsForAll")},
+            @Rule(value = "It is given to one more worker, not to several", mutant = "BackupsForAll"),
+            @Rule(value = "The slow worker stays busy", mutant = "FreesTheSlow"),
+            @Rule(value = "It keeps its map output", mutant = "DropsSlowOutput"),
+            @Rule(value = "The first result of a map task counts", mutant = "LastResult"),
+            @Rule(value = "A worker that is forgotten is no longer late", mutant = "LateAfterRestart")},
             hints = {
                 "Find the task that ran longest. When was it given out, when again, and who was free?",
                 "After a minute, a task gets one backup, as soon as a worker is free. The first result counts.",
@@ -346,6 +400,9 @@ public final class MasterExercise implements Exercise {
             // The heartbeats of the workers that join wake the master just after the minute.
             Deadlines.backsUp(complete(trial, Plan.stragglers(2, 5_300)), 2, LATE, Duration.ofMillis(5_300));
             Deadlines.backsUp(complete(trial, Plan.stragglers(1, 100_300)), 1, LATE, Duration.ofMillis(100_300));
+            forgetsNoOthers(complete(trial, Plan.slowReducer()));
+            Results.areTheFirst(new Shift(trial, Plan.mappedTwice()));
+            Assignments.areNotEarly(new Shift(trial, Plan.restartsLate()));
         }).each(trial -> {
             Shift shift = complete(trial, World.SLOW, Shift.SOON);
             trials.note("Last run: the job finished at " + Times.text(shift.finished()) + "; the limit is "

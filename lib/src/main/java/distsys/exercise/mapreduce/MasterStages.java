@@ -66,7 +66,7 @@ final class MasterStages {
     void idleDeath(Trials<Node<?>> trials) {
         trials.each(trial -> {
             var shift = new Shift(trial, Plan.diesIdle());
-            Assignments.avoidTheDead(shift);
+            Assignments.avoidTheCrashed(shift);
             Assignments.areNeeded(complete(trial, shift, Shift.END));
         });
     }
@@ -83,12 +83,16 @@ final class MasterStages {
 
     @Property(kind = Kind.BUDGET, points = 0, hints = {
             "n2 pauses during a long task. How long after its last message does your master give up on it?",
-            "The timer measures a worker's silence, not the age of its task. A heartbeat restarts the timer, and leaves a "
-                    + "busy worker busy.",
-            "On every `Alive`, call `after(seconds(20), new Silent(from))`, and don't change `busy`."})
+            "The timer measures a worker's silence, not the age of its task. Every message restarts the timer, and a heartbeat "
+                    + "leaves a busy worker busy.",
+            "On `Alive`, `Done` and `Failed`, call `after(seconds(20), new Silent(from))`. On `Alive`, don't change `busy`."})
     @DisplayName("A worker that is silent for less than 20 seconds keeps its task")
     void healthyWorker(Trials<Node<?>> trials) {
-        trials.each(trial -> MasterExercise.shares(complete(trial, Plan.nearlyDead())));
+        trials.each(trial -> {
+            MasterExercise.shares(complete(trial, Plan.nearlyDead()));
+            // This costs no points, because a released answer restarts its timer only on heartbeats.
+            MasterExercise.shares(complete(trial, Plan.silentAfterDone()));
+        });
     }
 
     @Property(kind = Kind.SAFETY, points = 0, hints = {
@@ -133,7 +137,7 @@ final class MasterStages {
     void reconnected(Trials<Node<?>> trials) {
         trials.each(trial -> {
             var shift = new Shift(trial, Plan.shortOutage());
-            Assignments.avoidTheBusy(shift, Duration.ofSeconds(39));
+            Assignments.avoidTheBusy(shift);
             complete(trial, shift, Shift.END);
             complete(trial, Plan.doneFromTheDead());
             complete(trial, Plan.failedFromTheDead());
@@ -159,7 +163,7 @@ final class MasterStages {
     void onlySlow(Trials<Node<?>> trials) {
         trials.each(trial -> {
             Shift shift = complete(trial, Plan.slowReducer());
-            Assignments.avoidTheBusy(shift, Duration.ZERO);
+            Assignments.avoidTheBusy(shift);
             Assignments.areNeeded(shift);
         });
     }
@@ -170,6 +174,6 @@ final class MasterStages {
             "Send `Rename` only if `reduced.add(task.part())` is true, and `Finished` only when `reduced.size() == parts`."})
     @DisplayName("A part that is completed twice counts once")
     void firstResult(Trials<Node<?>> trials) {
-        trials.each(trial -> complete(trial, Plan.reducedTwice()));
+        trials.each(trial -> Results.arePublishedOnce(complete(trial, Plan.reducedTwice())));
     }
 }

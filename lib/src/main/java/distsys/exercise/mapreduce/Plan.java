@@ -67,11 +67,46 @@ record Plan(int workers, List<Split> input, int parts, List<Fault> faults) {
         return new Plan(2, input(2, LARGE), 2, List.of(join(2_000, FIRST + 1), new Fault.Crash(ms(5_500), null, FIRST)));
     }
 
-    /** The same, but n3 is declared dead while it waits. Its next message is Failed, at about 36 s. */
+    /** The same, but n3 is declared dead while it waits. Its next message is Failed, at 37.5 s, well before a heartbeat. */
     static Plan failedFromTheDead() {
-        var faults = new ArrayList<>(diesBeforeShuffle().faults());
-        faults.add(new Fault.Cut(ms(9_000), ms(33_000), List.of(0), List.of(FIRST + 1), false));
-        return new Plan(2, input(2, LARGE), 2, faults);
+        return new Plan(2, input(2, 275), 2, List.of(join(2_000, FIRST + 1), new Fault.Crash(ms(7_000), null, FIRST),
+                new Fault.Cut(ms(11_000), ms(37_300), List.of(0), List.of(FIRST + 1), false)));
+    }
+
+    /** n2 has completed the map task. n3 is declared dead at about 30 s, while n2 runs the reduce task and n4 is free. */
+    static Plan bystanderDies() {
+        return new Plan(3, input(1, 300), 1, List.of(join(10_300, FIRST + 1), new Fault.Crash(ms(11_000), null, FIRST + 1),
+                join(12_000, FIRST + 2)));
+    }
+
+    /** n3 completes its map task and crashes, before n2 has completed the other. A reduce task fails, but n2's output is not lost. */
+    static Plan fetchFails() {
+        return new Plan(2, input(2, LARGE), 2, List.of(join(2_000, FIRST + 1), new Fault.Straggler(ms(2_000), ms(3_000), FIRST, 4),
+                new Fault.Crash(ms(9_000), null, FIRST + 1)));
+    }
+
+    /** n2 reports its map task at 72 s, after n4's backup but before n3's other map task. Then only n2 survives. */
+    static Plan mappedTwice() {
+        return new Plan(3, input(2, LARGE, 3), 3, List.of(slowAtFirst(FIRST, 35), join(30_000, FIRST + 1),
+                new Fault.Straggler(ms(30_000), ms(32_000), FIRST + 1, 24), join(40_000, FIRST + 2),
+                new Fault.Crash(ms(85_000), null, FIRST + 1), new Fault.Crash(ms(85_000), null, FIRST + 2)));
+    }
+
+    /** n3 completes the backup of n2's reduce task, and crashes during the other part. n2 reports later, and has to do that part. */
+    static Plan backupDies() {
+        return new Plan(2, input(1, LARGE), 2, List.of(new Fault.Straggler(ms(3_000), ms(50_000), FIRST, 10), join(70_000, FIRST + 1),
+                new Fault.Crash(ms(90_000), null, FIRST + 1)));
+    }
+
+    /** n2 is late with its map task, restarts, and gets it again. n3 joins while that execution is still young. */
+    static Plan restartsLate() {
+        return new Plan(2, input(1, LARGE), 1, List.of(slowAtFirst(FIRST, 40), new Fault.Crash(ms(65_000), ms(66_000), FIRST),
+                join(67_000, FIRST + 1)));
+    }
+
+    /** n2 reports its map task at 8.4 s, and is then silent for 19.1 s. That is 22.5 s since its last heartbeat. */
+    static Plan silentAfterDone() {
+        return new Plan(1, input(1, 420), 1, List.of(new Fault.Pause(ms(9_800), ms(27_500), FIRST)));
     }
 
     /** n2 needs 45 s for its map task. n3 and n4 complete the other two, and n3 crashes while no task is waiting. */
@@ -136,7 +171,7 @@ record Plan(int workers, List<Split> input, int parts, List<Fault> faults) {
                 2, List.of());
     }
 
-    private static List<Split> input(int maps, int megabytes) {
+    static List<Split> input(int maps, int megabytes) {
         return input(maps, megabytes, 2);
     }
 

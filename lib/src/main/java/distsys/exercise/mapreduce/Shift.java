@@ -10,7 +10,6 @@ import distsys.judge.grade.CheckNodeFailed;
 import distsys.judge.grade.Trial;
 import distsys.model.Draws;
 import distsys.model.Node;
-import distsys.model.NodeId;
 import distsys.run.Fault;
 import distsys.run.Outcome;
 import distsys.run.Settings;
@@ -189,15 +188,6 @@ final class Shift {
     /** Whether the network between the master and a worker was cut by this time. */
     boolean hadCut(Duration by) {
         return faults.stream().anyMatch(fault -> fault instanceof Fault.Cut cut && cut.at().compareTo(by) < 0);
-    }
-
-    /** Whether this worker had crashed or been cut off by this time, in nanoseconds. */
-    boolean hadFault(NodeId worker, long by) {
-        return faults.stream().anyMatch(fault -> switch (fault) {
-            case Fault.Crash crash -> crash.node() == worker.index() && crash.at().toNanos() <= by;
-            case Fault.Cut cut -> cut.to().contains(worker.index()) && cut.at().toNanos() <= by;
-            default -> false;
-        });
     }
 
     /** Whether the nodes talked so much that the run was cut before the job was done. A timer may well keep ticking after that. */

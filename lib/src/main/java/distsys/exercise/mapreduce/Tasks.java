@@ -27,14 +27,18 @@ final class Tasks {
     /** A reduce task was to fetch the output of a map task, which had been lost in a crash. */
     record Loss(Event reduce, String map, Event crash) {}
 
+    /** Where a reduce task is to fetch the output of a map task. */
+    record Source(String map, String worker) {}
+
     private final Trace trace;
+    private final Contact contact;
     private final List<NodeId> workers;
     private final List<String> maps, reduces;
     private final List<Event> given = new ArrayList<>(), done = new ArrayList<>(), failed = new ArrayList<>(), crashes;
 
     /** All that the master heard from workers. */
     private final List<Event> heard = new ArrayList<>();
-    private final List<Event> renames = new ArrayList<>();
+    private final List<Event> renames = new ArrayList<>(), ends = new ArrayList<>();
     /** By event. A large job asks for each name hundreds of times, and parsing a message is slow. */
     private final Map<Long, String> names = new HashMap<>();
 
@@ -47,11 +51,26 @@ final class Tasks {
         for (Event e : trace.events()) {
             if (e.kind() == Kind.SEND && e.from().index() == 0 && e.to().index() > 1 && !name(e).isEmpty()) given.add(e);
             if (e.kind() == Kind.SEND && e.from().index() == 0 && e.type().equals("Rename")) renames.add(e);
+            if (e.kind() == Kind.SEND && e.from().index() == 0 && e.to().index() == 1 && e.type().equals("Finished")) ends.add(e);
             if (e.kind() != Kind.DELIVER || e.node().index() != 0) continue;
             if (e.from().index() > 1) heard.add(e);
             if (e.type().equals("Done")) done.add(e);
             if (e.type().equals("Failed")) failed.add(e);
         }
+        contact = new Contact(heard);
+    }
+
+    Contact contact() {
+        return contact;
+    }
+
+    List<Event> renames() {
+        return renames;
+    }
+
+    /** The messages with which the master told the user that the job is finished. */
+    List<Event> ends() {
+        return ends;
     }
 
     /** The messages with which the master gave tasks to workers, in order. */
@@ -69,11 +88,6 @@ final class Tasks {
         return failed.stream().anyMatch(e -> e.time() >= from && e.time() <= to && name(e).equals(task));
     }
 
-    /** Whether a worker had given up any task before this event. */
-    boolean anyFailed(Event before) {
-        return failed.stream().anyMatch(e -> e.seq() < before.seq());
-    }
-
     /** The message with which the master named the result of this reduce task before it gave the task out; null if there is none. */
     Event renamed(Event task) {
         if (!name(task).startsWith(REDUCE)) return null;
@@ -82,11 +96,15 @@ final class Tasks {
                 .findFirst().orElse(null);
     }
 
-    /** The report that this map task was done, if it came before the task was given out for the second time; otherwise null. */
-    Event mapped(Event task) {
-        String name = name(task);
-        if (!name.startsWith(MAP) || given.stream().filter(e -> e.seq() < task.seq() && name(e).equals(name)).count() != 1) return null;
-        return done.stream().filter(e -> e.seq() < task.seq() && name(e).equals(name)).findFirst().orElse(null);
+    /** The reports that this task was done, up to an event. */
+    List<Event> reports(String task, Event before) {
+        return done.stream().filter(e -> e.seq() < before.seq() && cachedName(e).equals(task)).toList();
+    }
+
+    /** The first report of this map task, if the master had no reason to doubt its worker up to that event; otherwise null. */
+    Event kept(String map, Event at) {
+        List<Event> reports = map.startsWith(MAP) ? reports(map, at) : List.of();
+        return reports.isEmpty() || !contact.isUnbroken(reports.getFirst().from(), reports.getFirst(), at) ? null : reports.getFirst();
     }
 
     /** The task that this message is about; empty if it is about none. */
@@ -154,8 +172,11 @@ final class Tasks {
     }
 
     private Set<String> names(List<Event> events, long by) {
-        return events.stream().filter(e -> e.time() <= by).map(e -> names.computeIfAbsent(e.seq(), _ -> name(e)))
-                .collect(Collectors.toSet());
+        return events.stream().filter(e -> e.time() <= by).map(this::cachedName).collect(Collectors.toSet());
+    }
+
+    private String cachedName(Event e) {
+        return names.computeIfAbsent(e.seq(), _ -> name(e));
     }
 
     boolean areMapsDone(long by) {
@@ -165,13 +186,10 @@ final class Tasks {
     /** The first of the run; null if there is none. */
     Loss lost() {
         for (Event reduce : given) {
-            if (!reduce.type().equals("ReduceTask") || !reduce.message().has("sources")) continue;
-            for (String source : sources(reduce)) {
-                String[] parts = source.split(": ");                                // 3: n2
-                if (parts.length < 2) continue;
-                String map = MAP + parts[0];
-                Event crash = crash(parts[1], reduce.seq());
-                if (crash == null || done.stream().anyMatch(e -> name(e).equals(map) && e.from().toString().equals(parts[1])
+            for (Source source : sources(reduce)) {
+                String map = source.map();
+                Event crash = crash(source.worker(), reduce.seq());
+                if (crash == null || done.stream().anyMatch(e -> name(e).equals(map) && e.from().toString().equals(source.worker())
                         && trace.event(e.cause()).seq() > crash.seq() && e.seq() < reduce.seq())) {
                     continue;
                 }
@@ -181,9 +199,11 @@ final class Tasks {
         return null;
     }
 
-    private static List<String> sources(Event reduce) {
-        String text = reduce.message().text("sources");
-        return text.startsWith("{") ? reduce.message().list("sources") : List.of();
+    /** Empty unless this is a reduce task. */
+    static List<Source> sources(Event given) {
+        if (!given.type().equals("ReduceTask") || !MasterStory.field(given, "sources").startsWith("{")) return List.of();
+        return given.message().list("sources").stream().map(source -> source.split(": "))       // 3: n2
+                .filter(parts -> parts.length >= 2).map(parts -> new Source(MAP + parts[0], parts[1])).toList();
     }
 
     /** The last crash of a node before this event; null if there is none. */

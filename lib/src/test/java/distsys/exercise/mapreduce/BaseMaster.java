@@ -53,6 +53,7 @@ abstract class BaseMaster extends Node<Object> {
             }
             default -> { }
         }
+        if (message instanceof Done || message instanceof Failed) reported(from);
         while (mayGive() && !free.isEmpty() && next() instanceof Task task) {
             NodeId worker = pick();
             busy.put(worker, task);
@@ -69,6 +70,10 @@ abstract class BaseMaster extends Node<Object> {
 
     void alive(NodeId worker) {
         if (!busy.containsKey(worker)) free.add(worker);
+        after(silence(), new Silent(worker));
+    }
+
+    void reported(NodeId worker) {
         after(silence(), new Silent(worker));
     }
 

@@ -4,8 +4,6 @@ import distsys.algo.mapreduce.Protocol.Done;
 import distsys.model.NodeId;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
 
 /** Wrong answers to 22-master that each break one rule of a stage. */
 final class MasterStageMutants {
@@ -52,33 +50,13 @@ final class MasterStageMutants {
         }
     }
 
-    static final class ReturnsAgainAndAgain extends BaseMaster {
-        private final Set<NodeId> dead = new TreeSet<>();
-
-        @Override void alive(NodeId worker) {
-            if (!busy.containsKey(worker) && !free.contains(worker)) dead.add(worker);
-            if (dead.contains(worker)) done(worker);
-            super.alive(worker);
-        }
+    static final class OnlyHeartbeats extends BaseMaster {
+        @Override void reported(NodeId worker) {}
     }
 
     static final class Eager extends BaseMaster {
         @Override Duration patience() {
             return seconds(55);
-        }
-    }
-
-    static final class FreesTheSlow extends BaseMaster {
-        @Override protected void receive(NodeId from, Object message) {
-            if (message instanceof Late(NodeId worker)) done(worker);
-            else super.receive(from, message);
-        }
-    }
-
-    static final class DropsSlowOutput extends BaseMaster {
-        @Override protected void receive(NodeId from, Object message) {
-            if (message instanceof Late(NodeId worker)) mapped.values().removeIf(worker::equals);
-            super.receive(from, message);
         }
     }
 
