@@ -138,12 +138,14 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
                 ? "before the run had used up its events; allow more with .events(n)."
                 : "within " + Times.text(model.recovery())
                         + (faults().isEmpty() ? "." : " after the last fault.");
-        String what = run().failed() ? run().failure() : "“" + goal + "” did not come true " + limit;
+        String what = run().failed() ? run().failure()
+                : "“" + goal + "” did not come true " + limit;
         long end = run().failed() ? run().trace().end() : Long.MAX_VALUE;
         List<String> told = FaultWords.of(faults().stream()
                 .filter(fault -> fault.at().toNanos() <= end).toList(), cluster.ids());
         return what + (told.isEmpty() ? "\nThat takes no fault at all."
-                : "\nThat takes " + Plural.of(told.size(), "fault") + ":\n  " + String.join("\n  ", told));
+                : "\nThat takes " + Plural.of(told.size(), "fault") + ":\n  "
+                + String.join("\n  ", told));
     }
 
     @Override public String text() {

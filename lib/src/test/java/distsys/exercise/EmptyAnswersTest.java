@@ -22,7 +22,8 @@ import org.junit.jupiter.api.TestFactory;
 class EmptyAnswersTest {
 
     @TestFactory Stream<DynamicTest> earnsNothing() {
-        return Exercises.ids().stream().map(id -> dynamicTest(id, () -> check(Exercises.named(id))));
+        return Exercises.ids().stream()
+                .map(id -> dynamicTest(id, () -> check(Exercises.named(id))));
     }
 
     private static void check(Exercise exercise) {

@@ -52,7 +52,8 @@ public final class FilledStub {
 
     private static boolean isUnwritten(MethodModel method) {
         return !method.methodName().equalsString("<init>") && method.code().stream()
-                .flatMap(code -> code.elementStream()).anyMatch(e -> e instanceof ConstantInstruction c
+                .flatMap(code -> code.elementStream())
+                .anyMatch(e -> e instanceof ConstantInstruction c
                         && c.constantValue() instanceof String text && text.startsWith(UNWRITTEN));
     }
 
@@ -88,7 +89,9 @@ public final class FilledStub {
         if (type == double.class || type == Double.class) return (double) number;
         if (type == boolean.class || type == Boolean.class) return isConstant;
         if (type == String.class || type == Object.class) return isConstant ? "x" : "";
-        return Map.<Class<?>, Object>of(List.class, List.of(), Set.class, Set.of(), Map.class, Map.of(),
-                Optional.class, Optional.empty(), Duration.class, Duration.ofSeconds(number)).get(type);
+        Map<Class<?>, Object> constants = Map.of(List.class, List.of(), Set.class, Set.of(),
+                Map.class, Map.of(), Optional.class, Optional.empty(),
+                Duration.class, Duration.ofSeconds(number));
+        return constants.get(type);
     }
 }

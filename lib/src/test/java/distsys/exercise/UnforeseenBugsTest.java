@@ -30,7 +30,8 @@ class UnforeseenBugsTest {
     }
 
     private static AnswerSource comparesLengths() {
-        return reference(FAILOVER).replace("ends.put(server, end);", "ends.put(server, end % 100_000);");
+        return reference(FAILOVER)
+                .replace("ends.put(server, end);", "ends.put(server, end % 100_000);");
     }
 
     private static void assertFound(String id, String property, AnswerSource answer) {
@@ -41,14 +42,17 @@ class UnforeseenBugsTest {
     @Test void aLeaderTakesASentSnapshotForReceived() {
         String gone = "if (prev < snapshotIndex) {";
         assertFound(SNAPSHOTS, "catchesUp", reference(SNAPSHOTS).replace(gone,
-                gone + " matchIndex.put(to, snapshotIndex); nextIndex.put(to, snapshotIndex + 1);"));
+                gone + " matchIndex.put(to, snapshotIndex);"
+                        + " nextIndex.put(to, snapshotIndex + 1);"));
     }
 
     @Test void aRestartedCandidateObeysADeposedLeader() {
         AnswerSource answer = reference("46-raft-persistence")
-                .replace("void adoptTerm(int later) {", "int heard; void adoptTerm(int later) { heard = later;")
+                .replace("void adoptTerm(int later) {",
+                        "int heard; void adoptTerm(int later) { heard = later;")
                 .replace("leads(currentTerm);", "leads(heard = currentTerm);")
-                .replace(STALE_LEADER, "if (m.term() < (role == Role.CANDIDATE ? heard : currentTerm)) { //");
+                .replace(STALE_LEADER,
+                        "if (m.term() < (role == Role.CANDIDATE ? heard : currentTerm)) { //");
         assertFound("46-raft-persistence", "agree", answer);
     }
 
@@ -57,8 +61,10 @@ class UnforeseenBugsTest {
         Report report = Grader.visible(FAILOVER, comparesLengths().load());
         assertEquals("keeps", report.failure().key(), report::text);
         String detail = report.failure().detail();
-        assertTrue(detail.matches("(?s).*search found this run, which has [1-6] faults?:\n.*"), detail);
-        assertFalse(report.failure().trace().changes().isEmpty(), "the run is shown with its fields");
+        assertTrue(detail.matches("(?s).*search found this run, which has [1-6] faults?:\n.*"),
+                detail);
+        assertFalse(report.failure().trace().changes().isEmpty(),
+                "the run is shown with its fields");
         assertTrue(report.html().contains("The new primary lacks"), "it has the exercise's story");
         assertEquals(detail, Grader.grade(exercise, comparesLengths().load(), exercise.visible())
                 .failure().detail());

@@ -87,8 +87,8 @@ public final class FaultModel extends Copyable<FaultModel> {
     }
 
     /**
-     * The system reacts to a failure after about this long, so most faults last about as long. If not
-     * set, the search goes by the nodes' timers, which misleads it if they count ticks.
+     * The system reacts to a failure after about this long, so most faults last about as long. If
+     * not set, the search goes by the nodes' timers, which misleads it if they count ticks.
      */
     public FaultModel timingOutAfter(Duration time) {
         return with(copy -> copy.timeout = positive(time));

@@ -145,8 +145,9 @@ final class Extremes {
     static void findsAll(Filled run, String story) {
         if (run.isEndless()) return;                                        // a right member may set timers as often as it likes
         for (Look l : run.looks(Stage.PUT)) {
-            if (!l.isRight()) throw run.wrong("wrong-answer",
-                    l.found() == null ? CacheExercise.NOTHING : CacheExercise.WRONG, story + " ", l);
+            if (!l.isRight()) {
+                throw run.wrong("wrong-answer", l.found() == null ? CacheExercise.NOTHING : CacheExercise.WRONG, story + " ", l);
+            }
         }
     }
 }

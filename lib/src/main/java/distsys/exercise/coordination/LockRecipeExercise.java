@@ -65,8 +65,10 @@ public final class LockRecipeExercise implements Exercise {
     @DisplayName("Every client that waits gets in, even if others crash")
     void all(Trials<Locker> trials) {
         trials.each(trial -> Door.each(trial, door -> {
-            if (door.endless) throw broken("clients-talk-without-end", "The clients talk without end.",
-                    "This is how the run begins.").beginning(door.trace, 60);
+            if (door.endless) {
+                throw broken("clients-talk-without-end", "The clients talk without end.",
+                        "This is how the run begins.").beginning(door.trace, 60);
+            }
             door.waiting.forEach((client, since) -> {
                 throw broken("client-waits-forever", "A client waits forever.",
                         client + " wanted the lock at " + at(since) + ", and when the run ended, after "

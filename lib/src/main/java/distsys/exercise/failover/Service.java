@@ -195,7 +195,8 @@ final class Service {
     /** The first of so many looks in a row, between these times, with no heartbeat of this server among them; null if there is none. */
     Event silentSince(int server, long from, long until, int looks) {
         var inRow = new ArrayList<Event>();
-        for (Event e : Find.all(trace, e -> e.time() > from && e.time() <= until && e.kind().runsHandler() && e.node().index() == CONTROLLER)) {
+        for (Event e : Find.all(trace,
+                e -> e.time() > from && e.time() <= until && e.kind().runsHandler() && e.node().index() == CONTROLLER)) {
             if (e.kind() == Kind.DELIVER && e.from().index() == server && e.type().equals("Beat")) inRow.clear();
             if (e.kind() == Kind.FIRE && e.type().equals("Tick")) inRow.add(e);
             if (inRow.size() == looks) return inRow.getFirst();

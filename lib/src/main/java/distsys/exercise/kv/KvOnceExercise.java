@@ -70,7 +70,8 @@ public final class KvOnceExercise implements Exercise {
                 "A request can be in the log twice, or not at all: a new leader may put another command at its index. Every server must "
                         + "skip a repeat when it applies it, and reply only after applying that very request.",
                 "Propose the client, number and call together. In applied(…), keep each client's last ClientReply, and execute only a "
-                        + "higher number. Reply to the client in the command, not to whoever waits at its index. A missing key reads as \"\"."})
+                        + "higher number. Reply to the client in the command, not to the one that waits at its index. "
+                        + "A missing key reads as \"\"."})
     @DisplayName("Each acknowledged request is executed exactly once, despite crashes and late messages")
     void once(Trials<Node<?>> trials) {
         trials.ifNever("did your store answer a client").andOnce(trial -> Claims.once(trial, LongRuns.crowd(trial, false))).each(trial -> {

@@ -21,7 +21,9 @@ import java.util.stream.IntStream;
 final class StoreSearch {
 
     static final long STEPS = 250_000;
-    /** Five times what the lab allows, because among thousands of runs a right answer has bad luck. */
+    /**
+     * Five times what the lab allows, because among thousands of runs a right answer has bad luck.
+     */
     private static final Duration RECOVERY = Serving.PATIENCE.multipliedBy(5);
     /** Longer than the faults of most runs. */
     private static final Duration LOAD = Duration.ofSeconds(4);
@@ -29,7 +31,9 @@ final class StoreSearch {
 
     private StoreSearch() {}
 
-    /** Each customer has a key of its own, and its reads show whether each write was executed once. */
+    /**
+     * Each customer has a key of its own, and its reads show whether each write was executed once.
+     */
     static Serving apart(Trial<Node<?>> trial) {
         return run(trial, false);
     }

@@ -135,8 +135,9 @@ final class Watch {
             case "Aborted" -> aborted(attempt);
             case "Prepared" -> {
                 String deed = "voted yes for " + name(attempt.txn) + ", which had been aborted, or had lost a lock in a crash.";
-                if (attempt.aborted || attempt.spoiled) report(Topic.LOCKS, "attempt-without-locks-prepared",
-                        "An attempt without its locks was prepared.", deed);
+                if (attempt.aborted || attempt.spoiled) {
+                    report(Topic.LOCKS, "attempt-without-locks-prepared", "An attempt without its locks was prepared.", deed);
+                }
                 attempt.prepared = true;
             }
             default -> { }
@@ -171,10 +172,13 @@ final class Watch {
         if (!other.isFirm()) return;
         String deed = "granted " + read.key() + " to " + name(read.txn()) + " while " + name(other.txn);
         String why = other.prepared ? "It was prepared, and awaited its decision." : "It had not ended, nor been sent Aborted.";
-        if (holds) report(Topic.LOCKS, "two-attempts-hold-conflicting-locks", "Two attempts hold conflicting locks.",
-                deed + " held a conflicting lock. " + why);
-        else report(Topic.PRIORITY, "older-attempt-overtaken", "An older attempt was overtaken.",
-                deed + ", which is older, was waiting for a conflicting lock.");
+        if (holds) {
+            report(Topic.LOCKS, "two-attempts-hold-conflicting-locks", "Two attempts hold conflicting locks.",
+                    deed + " held a conflicting lock. " + why);
+        } else {
+            report(Topic.PRIORITY, "older-attempt-overtaken", "An older attempt was overtaken.",
+                    deed + ", which is older, was waiting for a conflicting lock.");
+        }
     }
 
     private void aborted(Attempt victim) {
@@ -187,8 +191,9 @@ final class Watch {
             brokenPromise = violation("prepared-attempt-aborted", "A prepared attempt was aborted.", deed + "it had voted yes for it.");
             found.putIfAbsent(Topic.LOCKS, brokenPromise);
         }
-        if (victim.isFirm() && !inTheWay) report(Topic.PRIORITY, "abort-needless", "An abort was needless.",
-                deed + "it was in no older attempt's way.");
+        if (victim.isFirm() && !inTheWay) {
+            report(Topic.PRIORITY, "abort-needless", "An abort was needless.", deed + "it was in no older attempt's way.");
+        }
         victim.aborted = true;
         victim.refused = victim == voting;
     }

@@ -430,8 +430,9 @@ public final class MasterExercise implements Exercise {
             }
             var overdue = shift.tasks().overdue(shift.finished().toNanos(), IDLE, (e, at) -> at - e.time() >= LATE + SLACK
                     && shift.tasks().given().stream().noneMatch(other -> other.seq() < e.seq() && Tasks.name(other).equals(Tasks.name(e))));
-            if (overdue != null) throw waits("late-task-not-given", "A late task is not given to another worker.",
-                    shift, overdue, "It did not finish it.");
+            if (overdue != null) {
+                throw waits("late-task-not-given", "A late task is not given to another worker.", shift, overdue, "It did not finish it.");
+            }
         });
     }
 

@@ -86,8 +86,10 @@ public final class OrderExercise implements Exercise {
             // First, because here a server that mishandles early decisions fails on nearly every seed, which its hints rely on.
             everyText(Scenes.uneven(trial));
             Deliveries run = Scenes.usual(trial);
-            if (run.endless) throw broken("servers-talk-without-end", "The servers talk without end.",
-                    "This is how the run begins.").beginning(run.trace, 60);
+            if (run.endless) {
+                throw broken("servers-talk-without-end", "The servers talk without end.",
+                        "This is how the run begins.").beginning(run.trace, 60);
+            }
             everyText(run);
         });
     }

@@ -238,8 +238,9 @@ public final class CartExercise implements Exercise {
     /** Returns what was passed on. */
     private static List<Change> tell(Cart from, Cart to) {
         List<Change> known = from.known();
-        if (known == null) throw broken("nothing-known", "Nothing is known.",
-                "known() returned null; an empty list says that there is nothing.");
+        if (known == null) {
+            throw broken("nothing-known", "Nothing is known.", "known() returned null; an empty list says that there is nothing.");
+        }
         var told = new ArrayList<>(known);
         for (Change change : told) to.hear(change);
         return told;

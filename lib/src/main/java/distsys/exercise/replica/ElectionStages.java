@@ -169,8 +169,9 @@ final class ElectionStages {
         Play play = Play.recorded(trial, trial.size()).pass(2_000);
         Seen run = play.seen();
         for (Event e : run.trace().events()) {
-            if (Seen.line(e).equals("leads term 0")) throw Claims.shown("leads-term-zero",
-                    e.node() + " called leads(0).", "Terms count from 1.", run, e);
+            if (Seen.line(e).equals("leads term 0")) {
+                throw Claims.shown("leads-term-zero", e.node() + " called leads(0).", "Terms count from 1.", run, e);
+            }
         }
         String why = "That call is how the checks know who has won.";
         List<Event> sent = run.sent(play.now().minusSeconds(1));

@@ -53,7 +53,8 @@ final class Majorities {
     /** An answer may encode some or all of its entries. Then a server commits a note that the trace does not show it receiving. */
     static boolean hidesNotes(Seen run) {
         return run.commits().stream().filter(commit -> Claims.isNote(commit.command())).anyMatch(commit ->
-                !shows(run.outline().stream().limit(commit.at().seq()).filter(e -> e.kind() == Kind.DELIVER && e.node().equals(commit.who()))
+                !shows(run.outline().stream().limit(commit.at().seq())
+                        .filter(e -> e.kind() == Kind.DELIVER && e.node().equals(commit.who()))
                         .map(e -> run.trace().event(e.seq())), commit));
     }
 

@@ -27,8 +27,10 @@ final class Progress {
     static void asked(Trial<Node<?>> trial) {
         Play play = Play.calm(trial);
         int leader = play.leader();
-        if (leader < 0) throw Claims.nobodyLeads("nobody-wins-first-election", "Nobody wins the first election.",
-                "2 s after the start no server leads.", play);
+        if (leader < 0) {
+            throw Claims.nobodyLeads("nobody-wins-first-election", "Nobody wins the first election.",
+                    "2 s after the start no server leads.", play);
+        }
         List<Integer> followers = play.others(leader);
         String refused = play.pass(60).ask(followers.getLast());
         play.crash(followers.getFirst());

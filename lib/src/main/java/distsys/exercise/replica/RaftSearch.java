@@ -29,7 +29,9 @@ import java.util.stream.IntStream;
 /** A run of lab 46's fault search, and the progress that it demands after the last fault. */
 final class RaftSearch {
 
-    /** Five times what the lab allows, because among thousands of runs a right answer has bad luck. */
+    /**
+     * Five times what the lab allows, because among thousands of runs a right answer has bad luck.
+     */
     private static final Duration RECOVERY = Play.PATIENCE.multipliedBy(5);
     /** Part A cannot ask for notes, so most of its runs use all of their time. */
     private static final Duration ELECTION = Duration.ofSeconds(3);
@@ -63,7 +65,8 @@ final class RaftSearch {
                 .recoveringWithin(notes ? RECOVERY : ELECTION);
         trial.underFaults(restarts ? model : model.only(LOSS, DELAY, DUPLICATION, PAUSE))
                 .endingWhen(Kind.LOG, e -> notes ? hasRecovered(e) : isHealed && Seen.term(e) > 0);
-        var interview = new Interview(trial, size, trial.settings().withLatency(Latencies.draw(draws)),
+        var interview = new Interview(trial, size,
+                trial.settings().withLatency(Latencies.draw(draws)),
                 afterFaults -> {
                     isHealed = afterFaults;
                     return notes ? questions() : List.of();
@@ -89,12 +92,14 @@ final class RaftSearch {
 
     /**
      * During the faults, most notes go to the last two winners, since the others would only refuse.
-     * Afterwards the client stops once a note is committed: more snapshots could hide a stuck server.
+     * Afterwards the client stops once a note is committed: more snapshots could hide a stuck
+     * server.
      */
     private List<Question> questions() {
         if (isHealed && goal != null) return List.of();
         int latest = Math.min(winners.size(), draws.chance(0.5) ? 1 : 2);
-        List<Integer> servers = isHealed || draws.chance(0.1) ? IntStream.range(0, size).boxed().toList()
+        List<Integer> servers = isHealed || draws.chance(0.1)
+                ? IntStream.range(0, size).boxed().toList()
                 : winners.subList(winners.size() - latest, winners.size());
         var questions = new ArrayList<Question>();
         for (int server : servers) {
@@ -115,11 +120,16 @@ final class RaftSearch {
             goal = null;
         }
         if (index > 0) reached[server] = index;
-        if (goal == null && !fresh.isEmpty() && fresh.contains(Seen.committedCommand(line))) goal = line;
+        if (goal == null && !fresh.isEmpty() && fresh.contains(Seen.committedCommand(line))) {
+            goal = line;
+        }
         return goal != null && Arrays.stream(reached).allMatch(i -> i >= Seen.committedIndex(goal));
     }
 
-    /** No term has two leaders, no index two commands and no note two indexes, and a majority has each note that is committed. */
+    /**
+     * No term has two leaders, no index two commands and no note two indexes, and a majority has
+     * each note that is committed.
+     */
     Seen agrees(boolean onDisk) {
         Claims.notedOnce(Claims.oneLeader(Claims.agree(run)));
         try {
@@ -134,7 +144,8 @@ final class RaftSearch {
     void commitsAgain() {
         long end = run.trace().end();
         int behind = goal == null ? -1 : IntStream.range(0, size)
-                .filter(server -> reached[server] < Seen.committedIndex(goal)).findFirst().orElse(-1);
+                .filter(server -> reached[server] < Seen.committedIndex(goal)).findFirst()
+                .orElse(-1);
         if (goal != null && behind < 0) return;
         // Ticks may use up the run's events, which breaks no rule. An endless exchange does.
         if (run.isEndless() && run.sent(healed).size() < FLOOD) return;
@@ -146,8 +157,10 @@ final class RaftSearch {
                     "n" + behind + " did not commit “" + note + "”"), behind, end)
                     .because(goal, "“" + note + "” was committed here.");
         }
-        Violation late = late("unanswered", "No client is answered.", "no server committed a new note");
-        throw fresh.stream().sorted().filter(text -> !run.isRefused(text) && stories.arrival(text) != null)
+        Violation late = late("unanswered", "No client is answered.",
+                "no server committed a new note");
+        throw fresh.stream().sorted()
+                .filter(text -> !run.isRefused(text) && stories.arrival(text) != null)
                 .findFirst().map(text -> stories.journey(late, text, end))
                 .orElseGet(() -> stories.noWinner(late, healed.toNanos(), end));
     }
@@ -157,17 +170,21 @@ final class RaftSearch {
         if (run.isEndless()) return;                        // scripted runs judge floods
         if (run.leaders().stream().anyMatch(led -> led.at().time() >= healed.toNanos())) return;
         // Late votes can make a server win an old term after another has won a newer one.
-        Seen.Led last = run.leaders().stream().max(Comparator.comparing(Seen.Led::term)).orElse(null);
+        Seen.Led last = run.leaders().stream().max(Comparator.comparing(Seen.Led::term))
+                .orElse(null);
         List<Event> lately = run.sent(healed.plus(Play.PATIENCE));
         if (last != null && lately.stream().anyMatch(e -> e.from().equals(last.who()))) return;
-        throw new Stories(run).noWinner(late("no-leader", "Nobody leads.", "no server won an election"),
+        throw new Stories(run)
+                .noWinner(late("no-leader", "Nobody leads.", "no server won an election"),
                 healed.toNanos(), healed.plus(ELECTION).toNanos());
     }
 
     private Violation late(String id, String headline, String what) {
-        long from = healed.toNanos(), until = Math.max(run.trace().end(), from + Play.PATIENCE.toNanos());
+        long from = healed.toNanos();
+        long until = Math.max(run.trace().end(), from + Play.PATIENCE.toNanos());
         String detail = "Nothing went wrong after %s, but in the next %s, %s."
-                .formatted(Claims.at(healed), Times.text((until - from) / 1_000_000_000 * 1_000_000_000), what);
+                .formatted(Claims.at(healed),
+                        Times.text((until - from) / 1_000_000_000 * 1_000_000_000), what);
         return Claims.missing(id, headline, detail, run, healed, until, what);
     }
 }

@@ -146,8 +146,8 @@ public final class SnapshotsExercise implements LabPart {
             "A follower that needs discarded entries gets the snapshot, again and again until it replies. The snapshot has the term of its "
                     + "last entry, not the leader's. The follower saves and installs it, and then acknowledges its index (rules 16 to 18).",
             "Check that `replicate` sends `InstallSnapshot` if `nextIndex <= snapshotIndex`, and changes nothing until the reply comes. "
-                    + "The follower trims its log, sets the snapshot fields from `m.index()` and `m.lastTerm()`, sets `commitIndex`, saves, "
-                    + "calls `install`, and replies with a success, as it does for an old snapshot."})
+                    + "The follower trims its log, sets the snapshot fields from `m.index()` and `m.lastTerm()`, sets `commitIndex`, "
+                    + "saves, calls `install`, and replies with a success, as it does for an old snapshot."})
     @DisplayName("A server that lacks what all others have forgotten has everything again within 2 s, every time")
     void catchesUp(Trials<Node<?>> trials) {
         trials.untestedIf(Play.NO_LEADER).each(trial -> {

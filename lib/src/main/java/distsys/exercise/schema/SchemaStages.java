@@ -130,8 +130,10 @@ final class SchemaStages {
         for (int server = 0; server < 2; server++) questions.add(new Question(end, server, new Look()));
         var run = new Interview(trial, 2, trial.settings().withLatency(Distribution.constant(Duration.ofMillis(10)))
                 .withFaults(faults).withUntil(end.plusMillis(50)), questions);
-        if (run.isEndless()) throw broken("servers-never-stop-sending", "The servers never stop sending.",
-                "This is how the run begins.").beginning(run.trace(), 60);
+        if (run.isEndless()) {
+            throw broken("servers-never-stop-sending", "The servers never stop sending.",
+                    "This is how the run begins.").beginning(run.trace(), 60);
+        }
         return run;
     }
 

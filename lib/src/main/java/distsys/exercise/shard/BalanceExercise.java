@@ -139,8 +139,9 @@ public final class BalanceExercise implements Exercise {
         // A new object, too: the controller's servers may have been started at different times.
         Question last = questions.getLast();
         List<Integer> one = answer(first, last), other = answer(trial.make(), last);
-        if (!one.equals(other)) throw wrong("new-object-gives-different-result", "A new object gives a different result.",
-                last, one, other);
+        if (!one.equals(other)) {
+            throw wrong("new-object-gives-different-result", "A new object gives a different result.", last, one, other);
+        }
     }
 
     private static void ask(Trials<Balance> trials, BiConsumer<Question, List<Integer>> judge) {

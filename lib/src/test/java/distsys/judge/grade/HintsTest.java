@@ -38,7 +38,8 @@ class HintsTest {
 
     private static List<String> ofFirst(Finding... findings) {
         // These findings' headlines serve as their ids, as an instructor's do.
-        return Hints.of(POLICY, List.of(findings), Stream.of(findings).collect(Collectors.toMap(Finding::key, Finding::headline)), findings[0]);
+        return Hints.of(POLICY, List.of(findings), Stream.of(findings).collect(Collectors.toMap(Finding::key, Finding::headline)),
+                findings[0]);
     }
 
     @Test @DisplayName("every property of ours has at least two")

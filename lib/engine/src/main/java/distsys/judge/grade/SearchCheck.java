@@ -27,7 +27,8 @@ final class SearchCheck<T, R> implements Consumer<Trial<T>> {
     private static final long CODE_PER_STEP = 2_000;
     /** More faults than this are counted rather than told. */
     private static final int MOST_TOLD = 8;
-    private static final Set<Kind> BEGINNINGS = Set.of(Kind.CRASH, Kind.CUT, Kind.PAUSE, Kind.FAULT);
+    private static final Set<Kind> BEGINNINGS =
+            Set.of(Kind.CRASH, Kind.CUT, Kind.PAUSE, Kind.FAULT);
 
     private final Search<T, R> search;
     private final String property;
@@ -74,7 +75,9 @@ final class SearchCheck<T, R> implements Consumer<Trial<T>> {
             });
             failure = replay(trial.shownWithin(found));
             // A learner's field may be of a kind that cannot be shown.
-            if (!isKind(id, failure) && !trial.isIllustrated()) failure = replay(trial.within(found));
+            if (!isKind(id, failure) && !trial.isIllustrated()) {
+                failure = replay(trial.within(found));
+            }
         }
         report(failure, found);
     }
@@ -97,7 +100,8 @@ final class SearchCheck<T, R> implements Consumer<Trial<T>> {
     private Map<String, FaultScript> find(Trial<T> trial) {
         var found = new HashMap<String, FaultScript>();
         Searcher searcher = searcher(trial, steps);
-        while (found.size() < search.claims.size() && !(trial.isShown() && found.containsKey(property))) {
+        while (found.size() < search.claims.size()
+                && !(trial.isShown() && found.containsKey(property))) {
             FaultSource faults = searcher.next();
             if (faults == null) break;
             Trial<T> one = trial.within(faults);
@@ -120,7 +124,7 @@ final class SearchCheck<T, R> implements Consumer<Trial<T>> {
     }
 
     static Searcher searcher(Trial<?> trial, long steps) {
-        // One seed's share of the steps is too small for a long outage, so a few seeds get them all.
+        // One seed's share of the steps is too small for a long outage, so a few get them all.
         return new Searcher(trial.seed(), steps, trial.seed() % 5 == 0 ? steps * 9 / 10 : 0);
     }
 
@@ -130,7 +134,8 @@ final class SearchCheck<T, R> implements Consumer<Trial<T>> {
         try {
             R run = search.scenario.apply(trial);
             if (!trial.searched().isMade()) {
-                throw new IllegalStateException("a search's scenario calls underFaults(…), then run(…)");
+                throw new IllegalStateException(
+                        "a search's scenario calls underFaults(…), then run(…)");
             }
             if (trial.searched().fault == null || !search.isFair.test(run)) return run;
         } catch (RuntimeException | Violation confused) {
@@ -144,7 +149,8 @@ final class SearchCheck<T, R> implements Consumer<Trial<T>> {
     private Error replay(Trial<T> trial) {
         try {
             R run = make(trial);
-            return search.isFair.test(run) ? failure(search.claims.get(property), trial, run) : null;
+            if (!search.isFair.test(run)) return null;
+            return failure(search.claims.get(property), trial, run);
         } catch (Violation | LearnersFault stopped) {
             if (stopped instanceof LearnersFault fault && fault.isHopeless()) throw fault;
             return stopped;

@@ -36,7 +36,8 @@ final class Bystanders {
         }
         return idle.entrySet().stream().findFirst()
                 .map(one -> ", but " + one.getValue() + " (" + Canon.name(one.getKey())
-                        + ") never sends or gets a message, so the claim may never be put to the test")
+                        + ") never sends or gets a message, "
+                        + "so the claim may never be put to the test")
                 .orElse("");
     }
 }

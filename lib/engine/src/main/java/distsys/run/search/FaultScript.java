@@ -14,7 +14,8 @@ import java.util.List;
  * @param seed     of the scenario
  * @param runSeed  of the simulator, which only shrinking makes differ
  * @param faults   all of which end. The crashes come first: what a restarted node draws depends on
- *                 its crash's place in the plan, so that must not move when other faults are removed
+ *                 its crash's place in the plan, so that must not move when other faults are
+ *                 removed
  * @param requests when the client is cued
  * @param healed   when the recovery begins
  * @param steps    how many the run had taken by then

@@ -4,7 +4,9 @@ import distsys.run.FaultModel;
 import distsys.run.Settings;
 import distsys.run.sim.Controls;
 
-/** Gives one simulation its faults, and ends it once the system has recovered or run out of time. */
+/**
+ * Gives one simulation its faults, and ends it once the system has recovered or run out of time.
+ */
 public interface FaultSource {
 
     /** More than a century, with room to add to it. */

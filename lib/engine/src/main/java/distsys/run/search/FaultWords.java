@@ -26,13 +26,16 @@ public final class FaultWords {
         Fault fault = together.getFirst();
         String at = time(fault.at()), until = time(fault.until());
         String span = at.equals(until) ? "At " + at + ", " : "From " + at + " to " + until + ", ";
-        if (together.size() == 2 && Outages.senders(fault) != null) return span + partition(together);
+        if (together.size() == 2 && Outages.senders(fault) != null) {
+            return span + partition(together);
+        }
         return switch (fault) {
             case Fault.Cut f -> span + names(f.from())
                     + (f.oneWay() ? " could not send to " : " could not talk to ") + names(f.to());
             case Fault.Drop f -> span + messages(f) + " were lost";
             case Fault.Hold f -> span + messages(f) + " were held back";
-            case Fault.Repeat f -> "At " + until + ", " + messages(f) + " since " + at + " arrived again";
+            case Fault.Repeat f -> "At " + until + ", " + messages(f) + " since " + at
+                    + " arrived again";
             case Fault.Crash _ -> span + names(crashed(together))
                     + (at.equals(until) ? " crashed and restarted"
                     : crashed(together).size() == 1 ? " was down" : " were down");
@@ -53,9 +56,11 @@ public final class FaultWords {
     private String partition(List<Fault> directions) {
         List<Fault> holds = directions.stream().filter(Fault.Hold.class::isInstance).toList();
         Fault first = directions.getFirst();
-        String held = holds.size() == 1 ? "The messages of " + names(Outages.senders(holds.getFirst()))
+        String held = holds.size() == 1
+                ? "The messages of " + names(Outages.senders(holds.getFirst()))
                 : "Their messages";
-        return names(Outages.senders(first)) + " could not talk to " + names(Outages.receivers(first))
+        return names(Outages.senders(first)) + " could not talk to "
+                + names(Outages.receivers(first))
                 + "." + (holds.isEmpty() ? "" : " " + held + " arrived afterwards.");
     }
 

@@ -104,7 +104,9 @@ final class Moves {
         List<Integer> from = isInward ? others : some, to = isInward ? some : others;
         boolean holds = holds(), holdsReplies = holds();
         if (isOneWay) return List.of(block(from, to, holds));
-        if (holds || holdsReplies) return List.of(block(from, to, holds), block(to, from, holdsReplies));
+        if (holds || holdsReplies) {
+            return List.of(block(from, to, holds), block(to, from, holdsReplies));
+        }
         return List.of(faults.begin((at, until) -> new Fault.Cut(at, until, some, others, false)));
     }
 
@@ -147,7 +149,8 @@ final class Moves {
     /** What a crash inside a handler leaves half done is soon repaired, unless the node is back. */
     void crashed(Event crash) {
         for (Open one : faults.open()) {
-            boolean isIts = one.fault instanceof Fault.CrashInside f && f.node() == crash.node().index();
+            boolean isIts = one.fault instanceof Fault.CrashInside f
+                    && f.node() == crash.node().index();
             if (!isIts || !draws.chance(0.65)) continue;
             long downFor = logScale(draws, style.scale() / 300.0, style.scale() / 10.0);
             faults.endBy(one, crash.time() + downFor);

@@ -73,8 +73,11 @@ final class OpenFaults {
         run.crashBeforeSync(node, () -> {
             long now = run.simulation().now();
             int effects = effectsAt(node, now);
-            if (effects == 0 || crash.until != null || now <= crash.fault.at().toNanos()) return false;
-            crash.shape = (_, end) -> new Fault.CrashInside(Duration.ofNanos(now - 1), end, node, effects);
+            if (effects == 0 || crash.until != null || now <= crash.fault.at().toNanos()) {
+                return false;
+            }
+            crash.shape = (_, end) ->
+                    new Fault.CrashInside(Duration.ofNanos(now - 1), end, node, effects);
             return true;
         });
     }
@@ -83,7 +86,9 @@ final class OpenFaults {
         int effects = 0;
         for (Event e : run.log().outline().reversed()) {
             if (e.time() < time) break;
-            if ((e.kind() == Kind.SEND || e.kind() == Kind.SYNC) && e.node().index() == node) effects++;
+            if ((e.kind() == Kind.SEND || e.kind() == Kind.SYNC) && e.node().index() == node) {
+                effects++;
+            }
         }
         return effects;
     }
@@ -131,7 +136,9 @@ final class OpenFaults {
     void endThoseDue(long now, int move) {
         for (int i = 0; i < open.size(); i++) {
             Open one = open.get(i);
-            if (one.endsAt <= now || one.endsAtMove <= move || one.messages <= 0) end(open.get(i--));
+            if (one.endsAt <= now || one.endsAtMove <= move || one.messages <= 0) {
+                end(open.get(i--));
+            }
         }
     }
 
@@ -146,7 +153,8 @@ final class OpenFaults {
         for (Open one : all) {
             boolean stops = isCrash(one.fault) || one.fault instanceof Fault.Pause;
             if (!stops || one.fault.nodes().getFirst() != node) continue;
-            if (one.until == null || one.fault instanceof Fault.Pause && one.until.toNanos() > now) {
+            if (one.until == null
+                    || one.fault instanceof Fault.Pause && one.until.toNanos() > now) {
                 return true;
             }
         }
@@ -164,7 +172,8 @@ final class OpenFaults {
     List<Fault> plan() {
         var plan = new ArrayList<Fault>();
         for (Open one : all) {
-            plan.add(Math.min(one.position, plan.size()), one.shape.apply(one.fault.at(), one.until));
+            plan.add(Math.min(one.position, plan.size()),
+                    one.shape.apply(one.fault.at(), one.until));
         }
         return plan;
     }

@@ -15,13 +15,15 @@ final class Outages {
     private Outages() {}
 
     /**
-     * The faults in the order in which they begin. Both directions of a partition are one group, and
-     * so are nodes that are down together.
+     * The faults in the order in which they begin. Both directions of a partition are one group,
+     * and so are nodes that are down together.
      */
     static List<List<Fault>> of(List<Fault> faults) {
         var groups = new ArrayList<List<Fault>>();
         for (Fault fault : faults.stream().sorted(Comparator.comparing(Fault::at)).toList()) {
-            if (groups.isEmpty() || !belongs(fault, groups.getLast())) groups.add(new ArrayList<>());
+            if (groups.isEmpty() || !belongs(fault, groups.getLast())) {
+                groups.add(new ArrayList<>());
+            }
             groups.getLast().add(fault);
         }
         return groups;
@@ -29,10 +31,13 @@ final class Outages {
 
     private static boolean belongs(Fault fault, List<Fault> group) {
         Fault first = group.getFirst();
-        if (!areClose(first.at(), fault.at()) || !areClose(first.until(), fault.until())) return false;
+        if (!areClose(first.at(), fault.at()) || !areClose(first.until(), fault.until())) {
+            return false;
+        }
         if (fault instanceof Fault.Crash) return first instanceof Fault.Crash;
         return group.size() == 1 && senders(fault) != null && senders(first) != null
-                && senders(fault).equals(receivers(first)) && receivers(fault).equals(senders(first));
+                && senders(fault).equals(receivers(first))
+                && receivers(fault).equals(senders(first));
     }
 
     static boolean areClose(Duration one, Duration other) {

@@ -91,8 +91,8 @@ public final class ScriptShrinker {
     }
 
     private boolean acceptsStretched(List<Fault> before, List<Fault> stretched) {
-        boolean isInModel = stretched.stream()
-                .allMatch(f -> before.contains(f) || f.until().minus(f.at()).compareTo(longest) <= 0);
+        boolean isInModel = stretched.stream().filter(f -> !before.contains(f))
+                .allMatch(f -> length(f).compareTo(longest) <= 0);
         return isInModel && !stretched.equals(before) && accepts(with(stretched, best.requests()));
     }
 
@@ -104,12 +104,12 @@ public final class ScriptShrinker {
         for (int kept = 2; kept < Outages.of(best.faults()).size(); kept = kept * 3 / 2) {
             List<List<Fault>> outages = Outages.of(best.faults());
             Duration from = outages.get(outages.size() - kept).getFirst().at();
-            List<Fault> late = best.faults().stream().filter(f -> f.at().compareTo(from) >= 0).toList();
+            List<Fault> late = best.faults().stream().filter(f -> f.at().compareTo(from) >= 0)
+                    .toList();
             for (int other = 1; other <= OTHER_SEEDS; other++) {
-                if (accepts(new FaultScript(best.seed(), best.runSeed() + other, late, best.requests(),
-                        best.healed(), best.steps()))) {
-                    return;
-                }
+                var reseeded = new FaultScript(best.seed(), best.runSeed() + other, late,
+                        best.requests(), best.healed(), best.steps());
+                if (accepts(reseeded)) return;
             }
         }
     }
@@ -136,7 +136,8 @@ public final class ScriptShrinker {
     private FaultScript healedAt(long time) {
         Duration end = Duration.ofNanos(time - 1);
         List<Fault> faults = best.faults().stream().filter(f -> f.at().compareTo(end) < 0)
-                .map(f -> f.until().compareTo(end) > 0 ? Outages.during(f, f.at(), end) : f).toList();
+                .map(f -> f.until().compareTo(end) > 0 ? Outages.during(f, f.at(), end) : f)
+                .toList();
         List<Long> requests = best.requests().stream().filter(at -> at < time).toList();
         return new FaultScript(best.seed(), best.runSeed(), faults, requests, time, best.steps());
     }
@@ -146,12 +147,16 @@ public final class ScriptShrinker {
         for (int i = 0; i < Outages.of(best.faults()).size(); i++) {
             for (boolean isShorter = true; isShorter; ) {
                 List<Fault> outage = Outages.of(best.faults()).get(i);
-                Duration half = outage.getFirst().until().minus(outage.getFirst().at()).dividedBy(2);
-                isShorter = half.toNanos() > MILLISECOND && accepts(with(best.faults().stream()
-                        .map(f -> outage.contains(f) ? Outages.during(f, f.at(), f.at().plus(half)) : f)
-                        .toList(), best.requests()));
+                Duration half = length(outage.getFirst()).dividedBy(2);
+                List<Fault> shorter = best.faults().stream().map(f -> outage.contains(f)
+                        ? Outages.during(f, f.at(), f.at().plus(half)) : f).toList();
+                isShorter = half.toNanos() > MILLISECOND && accepts(with(shorter, best.requests()));
             }
         }
+    }
+
+    private static Duration length(Fault fault) {
+        return fault.until().minus(fault.at());
     }
 
     private FaultScript with(List<Fault> faults, List<Long> requests) {

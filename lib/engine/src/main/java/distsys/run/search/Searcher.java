@@ -3,8 +3,8 @@ package distsys.run.search;
 import distsys.model.Keyed;
 
 /**
- * The runs of one search. Its amount is fixed in steps, each of which is a delivery, a loss, a timer
- * or a fault. So the same program and seed give the same runs on any machine.
+ * The runs of one search. Its amount is fixed in steps, each of which is a delivery, a loss, a
+ * timer or a fault. So the same program and seed give the same runs on any machine.
  */
 public final class Searcher {
 

@@ -90,6 +90,7 @@ record Style(Tactic tactic, Outage outage, List<Move> moves, int length, long sc
 
     /** How long an outage lasts. */
     long outage(Draws draws) {
-        return draws.chance(0.4) ? longest : Math.min(longest, logScale(draws, scale * 8.0, longest));
+        return draws.chance(0.4) ? longest
+                : Math.min(longest, logScale(draws, scale * 8.0, longest));
     }
 }

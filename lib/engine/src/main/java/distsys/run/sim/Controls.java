@@ -46,7 +46,9 @@ public record Controls(Simulation<?> simulation) {
         simulation.endWhen(isOver);
     }
 
-    /** The nodes as they are now, by index: a crashed one as it was, and null if it never started. */
+    /**
+     * The nodes as they are now, by index: a crashed one as it was, and null if it never started.
+     */
     public static <N extends Node<?>> List<N> instances(Simulation<N> simulation) {
         return simulation.instances();
     }
@@ -85,7 +87,10 @@ public record Controls(Simulation<?> simulation) {
         simulation.end(fault, position, time);
     }
 
-    /** While a crash inside a handler awaits this node, it comes at the first sync where this is true. */
+    /**
+     * While a crash inside a handler awaits this node, it comes at the first sync where this is
+     * true.
+     */
     public void crashBeforeSync(int node, BooleanSupplier isNow) {
         simulation.node(node).crashBeforeSync(isNow);
     }

@@ -116,7 +116,8 @@ class FaultSearchTest {
     }
 
     private static FaultSearch<Copier> search(Supplier<Copier> node) {
-        return cluster(3, node).searchFaults("all have the value", nodes -> nodes.getFirst().isDone()
+        return cluster(3, node)
+                .searchFaults("all have the value", nodes -> nodes.getFirst().isDone()
                 && nodes.stream().skip(1).allMatch(one -> one.value() == 7)).steps(40_000);
     }
 
