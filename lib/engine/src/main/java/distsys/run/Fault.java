@@ -69,7 +69,7 @@ public sealed interface Fault {
     }
 
     /** A fault of the messages that arrive meanwhile on some links, whenever they were sent. */
-    interface OnArrival {
+    sealed interface OnArrival {
         /** The senders. */
         List<Integer> from();
 

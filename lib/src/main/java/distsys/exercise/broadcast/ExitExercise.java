@@ -149,7 +149,7 @@ public final class ExitExercise implements Exercise {
         judge(trials, test -> {
             String given = String.valueOf(test.cause());
             if (CAUSE.equals(given)) return null;
-            return CAUSES.contains(given) ? broken("something-else-wrong", "Something else is wrong.",
+            return CAUSES.contains(given) ? broken("blames-" + given, "Something else is wrong.",
                     "\"" + given + "\" does not explain the fatal event.")
                     : broken("none-five-names", "That is none of the five names.", "You say \"" + given + "\"; the names are "
                     + String.join(", ", CAUSES) + ".");

@@ -143,7 +143,9 @@ public final class CommitExercise implements Exercise {
     @Override public Search<?, ?> search() {
         return Search.<Party, Transaction>of(Transaction::new).onlyIf(Transaction::knowsWhatIsImpossible).steps(200_000)
                 .checking("agree", CommitExercise::agree).checking("veto", CommitExercise::veto).checking("ends", (trial, all) -> {
-                    if (!all.cutShort) ends(trial, all);                    // to ask very often breaks no rule
+                    if (!all.cutShort && !all.isAbandoned) ends(trial, all);            // to ask very often breaks no rule
+                }).checking("together", (trial, all) -> {
+                    if (!all.cutShort && all.isAbandoned && all.isOutcomeKnown()) waits(trial, all);
                 });
     }
 

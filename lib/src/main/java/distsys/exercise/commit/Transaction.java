@@ -114,6 +114,8 @@ final class Transaction {
     final Duration end;
     /** Whether the simulation ran out of events before {@link #end}. */
     final boolean cutShort;
+    /** In a run of the fault search: whether the coordinator dies for good. */
+    boolean isAbandoned;
     /** From then on all nodes that ever come back are up, and no message is lost or late. */
     private Duration whole = Duration.ZERO;
 
@@ -159,11 +161,20 @@ final class Transaction {
         if (draws.chance(0.2)) impossible.add(1 + draws.nextInt(machines - 1));
         var nodes = new ArrayList<Supplier<? extends Node<?>>>(Collections.nCopies(machines, trial.nodes()));
         if (!impossible.isEmpty()) nodes.add(() -> new Client(impossible));
-        trial.underFaults(FaultModel.among(machines).recoveringWithin(END));
         Settings settings = trial.settings().withLatency(impossible.isEmpty() ? draws.pick(LATENCIES) : LATENCY);
+        FaultModel model = FaultModel.among(machines).recoveringWithin(END);
+        Duration death = Duration.ZERO;
+        if (draws.chance(0.4)) {
+            // The search restarts whatever it crashes, so it must leave a coordinator alone that dies for good.
+            death = ms(1 + draws.nextInt(draws.pick(List.of(15, 100, 600))));
+            settings = settings.withFaults(List.of(new Fault.Crash(death, null, 0)));
+            model = model.crashing(IntStream.range(1, machines).boxed().toList()).recoveringWithin(END.plus(death));
+            isAbandoned = true;
+        }
+        trial.underFaults(model);
         Outcome<Node<?>> outcome = trial.run(machines, settings, nodes);
         trace = outcome.trace();
-        whole = trial.healed();
+        whole = Collections.max(List.of(trial.healed(), death));
         end = whole.plus(END);
         cutShort = outcome.ending() == Outcome.Ending.BUDGET;
         read();
@@ -420,6 +431,11 @@ final class Transaction {
     /** Whether a participant has finished, or is still free to abort. */
     boolean canEnd() {
         return yes.size() < machines - 1 || finishes.stream().anyMatch(f -> f.node().index() > 0);
+    }
+
+    /** Whether a participant had finished by the time that the faults were over. */
+    boolean isOutcomeKnown() {
+        return finishes.stream().anyMatch(f -> f.node().index() > 0 && f.event().time() <= healedAt());
     }
 
     /** Whether a participant that had not voted yes acted on a question. */

@@ -62,8 +62,8 @@ final class AdversaryMutants {
     }
 
     @Mutant(value = "sees only what is decided one move later", fails = "valence", hints = {
-            "Draw what can be reached from this configuration. How many moves away is a decision?",
-            "Follow the moves of the configurations that you reach, too, not only those of the first one."})
+            "Draw what can be reached from this configuration. Which of those configurations does your code visit?",
+            "Follow every move of every configuration that you reach, however many moves away it is."})
     static final class LooksOneAhead extends Base {
         LooksOneAhead(Protocol protocol) {
             super(protocol);
@@ -102,8 +102,8 @@ final class AdversaryMutants {
     }
 
     @Mutant(value = "follows the first move only", fails = "valence", hints = {
-            "The configuration has several moves. How many of them do you follow?",
-            "Follow every move of every configuration that you reach, not only the first one."})
+            "Draw what can be reached from this configuration. Which of those configurations does your code visit?",
+            "Follow every move of every configuration that you reach, however many moves away it is."})
     static final class FollowsOneWay extends Base {
         FollowsOneWay(Protocol protocol) {
             super(protocol);

@@ -82,7 +82,7 @@ final class CheckersMutants {
     }
 
     @Mutant(value = "takes one process that decides twice for two that disagree", fails = "agreement", hints = {
-            "One process decided twice. Do two processes disagree?",
+            "One process decided twice. Which of its decisions does your code compare, and with whose?",
             "Keep the first decision of each process, and skip a process that has one."})
     static final class WithItself extends Base {
         @Override public int agreement(Logbook log) {
@@ -94,7 +94,7 @@ final class CheckersMutants {
     }
 
     @Mutant(value = "compares what was decided last", fails = "agreement", hints = {
-            "Is the line that you return the first decision of its process?",
+            "One process decided twice. Which of its decisions does your code compare, and with whose?",
             "Keep the first decision of each process, and skip a process that has one."})
     static final class LastCounts extends Base {
         @Override public int agreement(Logbook log) {

@@ -98,8 +98,8 @@ final class UniqueIdsMutants {
     }
 
     @Mutant(value = "name and count, in memory only", fails = "restart", hints = {
-            "After a crash, a new object is made, and every field starts afresh. Where can the machine look up what it did before?",
-            "Keep a number for each life on the disk: read it in start(), add one, write it and sync."})
+            "After a crash, every field starts afresh. What does the machine find on its disk, and who wrote it there?",
+            "Keep a number for each life on the disk: read it in start(), add one, write it back and sync."})
     static final class NotPersisted extends Issuer {
         private int made;
 
@@ -119,8 +119,8 @@ final class UniqueIdsMutants {
     }
 
     @Mutant(value = "reads the life's number and never writes it", fails = "restart", hints = {
-            "Which number did the machine read from its disk at the second start? Who had written it?",
-            "In start(), write the new number back, and sync."})
+            "After a crash, every field starts afresh. What does the machine find on its disk, and who wrote it there?",
+            "Keep a number for each life on the disk: read it in start(), add one, write it back and sync."})
     static final class NeverWritten extends Base {
         @Override protected void start() {
             life = disk().read("life", 0) + 1;

@@ -34,7 +34,8 @@ final class KvOnceMutants {
 
     @Mutant(value = "has no table: a repeated request is executed again", fails = "once", hints = {
             TWICE,
-            "In applied(…), keep the number and reply of each client's last request. Execute only a greater number."})
+            "Change the data only in applied(…), never in request(…). There, keep the number and reply of each client's last request, "
+                    + "and execute only a greater number."})
     static class HasNoTable extends RightStore {
         @Override boolean isNew(Wanted wanted) {
             return true;
@@ -114,7 +115,8 @@ final class KvOnceMutants {
 
     @Mutant(value = "executes an append when it arrives, and again when it is committed", fails = "once", hints = {
             TWICE,
-            "Change the data only in applied(…), never in request(…)."})
+            "Change the data only in applied(…), never in request(…). There, keep the number and reply of each client's last request, "
+                    + "and execute only a greater number."})
     static class CannotWait extends RightStore {
         @Override void want(Wanted wanted) {
             super.want(wanted);
