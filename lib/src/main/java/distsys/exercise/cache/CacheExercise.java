@@ -170,9 +170,7 @@ public final class CacheExercise implements Exercise {
             if (Filled.isLeftOut(trial, World.CRASH)) return;
             var run = Filled.of(trial, World.CRASH);
             for (Look l : run.looks(Stage.BACK)) if (!l.isRight()) throw run.wrong("something-not-found", NOTHING, l);
-            for (Look l : run.looks(Stage.NEW)) {
-                if (l.found() != null && !l.isRight()) throw run.wrong("old-value-back", "An old value is back.", l);
-            }
+            for (Look l : run.looks(Stage.NEW)) if (!l.isRight()) throw run.wrong("new-value-lost", "A new value is lost.", l);
         });
     }
 
@@ -202,8 +200,9 @@ public final class CacheExercise implements Exercise {
             if (run.isFound()) trial.acted();
             one(run);
             // The member that crashed may have held it.
-            for (Look l : run.looks(Stage.NEW)) if (l.found() != null && !l.isRight()) throw run.wrong("old-value-back",
-                    "An old value is back.", l);
+            for (Look l : run.looks(Stage.NEW)) {
+                if (l.found() != null && !l.isRight()) throw run.wrong("old-value-back", "An old value is back.", l);
+            }
         });
     }
 
