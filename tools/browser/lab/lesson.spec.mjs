@@ -178,6 +178,7 @@ test('a cell gets the cells that it needs, as they now read', async ({ page, lab
     const workspace = page.url().replace(/\/tree\/.*/, '');
     await lab.save(PATH);
     await check.getByRole('button', { name: 'Open the exercise' }).click();
+    await expect(page.locator('.distsys-working')).toBeVisible(); // only now has the tab stored which exercise is open
     await expect.poll(() => savedLayout(lab, workspace)).not.toMatch(/"current": ?"distsys-course"/);
     await page.evaluate(() => sessionStorage.clear()); // as in a new tab
     await page.goto('about:blank');
