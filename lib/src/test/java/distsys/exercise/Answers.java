@@ -76,9 +76,15 @@ public final class Answers {
         var all = new TreeMap<String, Class<?>>();
         Class<?> holder = holder(exercise);
         var forStages = ReflectionSupport.tryToLoadClass(holder.getName().replaceFirst("Mutants$", "StageMutants")).toOptional();
-        Stream.concat(Stream.of(holder), forStages.stream()).flatMap(file -> Stream.of(file.getDeclaredClasses()))
+        Stream.concat(held(exercise), forStages.stream().flatMap(file -> Stream.of(file.getDeclaredClasses())))
                 .forEach(type -> all.put(type.getSimpleName(), type));
         return all;
+    }
+
+    private static Stream<Class<?>> held(Exercise exercise) {
+        Class<?> holder = holder(exercise);
+        return Stream.concat(Stream.of(holder), Stream.of(holder.getAnnotation(Mutants.class).more()))
+                .flatMap(file -> Stream.of(file.getDeclaredClasses()));
     }
 
     private static boolean isFor(Exercise exercise, Class<?> c) {
@@ -86,14 +92,14 @@ public final class Answers {
     }
 
     static List<Wrong> wrong(Exercise exercise) {
-        return Stream.of(holder(exercise).getDeclaredClasses()).filter(c -> c.isAnnotationPresent(Mutant.class))
+        return held(exercise).filter(c -> c.isAnnotationPresent(Mutant.class))
                 .sorted(Comparator.comparing(Class::getSimpleName))
                 .map(c -> wrong(c, c.getAnnotation(Mutant.class))).toList();
     }
 
     /** The {@link Right} answers besides the reference answer. */
     static List<Class<?>> alternatives(Exercise exercise) {
-        return Stream.of(holder(exercise).getDeclaredClasses()).filter(c -> c.isAnnotationPresent(Right.class))
+        return held(exercise).filter(c -> c.isAnnotationPresent(Right.class))
                 .sorted(Comparator.comparing(Class::getSimpleName)).toList();
     }
 

@@ -13,6 +13,9 @@ public @interface Mutants {
     /** The exercise's id. */
     String value();
 
+    /** Further classes that hold mutants, if one file would be too long. */
+    Class<?>[] more() default {};
+
     /** What must occur in a tenth of the runs at least, or the check would judge nothing. */
     String[] shows() default {};
 

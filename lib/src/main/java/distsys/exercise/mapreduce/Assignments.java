@@ -80,7 +80,23 @@ final class Assignments {
     }
 
     static void areNeeded(Shift shift) {
-        for (Event given : duringJob(shift)) MasterExercise.isNeeded(shift, given);
+        for (Event given : duringJob(shift)) isNeeded(shift, given);
+    }
+
+    /** Only what is lost is done again. */
+    private static void isNeeded(Shift shift, Event given) {
+        Event renamed = shift.tasks().renamed(given), mapped = shift.tasks().kept(Tasks.name(given), given);
+        boolean isKept = mapped != null;
+        if (renamed == null && !isKept) return;
+        String why = isKept ? mapped.from() + " had reported it as done at " + Times.text(mapped.time())
+                + ", and had neither restarted nor missed a heartbeat since."
+                : "the master had renamed its result at " + Times.text(renamed.time()) + ", and a shared file survives a crash.";
+        throw broken("task-done-again", "A task is done again although nothing of it was lost.",
+                "At " + Times.text(given.time()) + " " + given.to() + " got "
+                + Tasks.name(given) + ". But " + why).upTo(shift.trace(), isKept ? mapped : renamed, given)
+                .expected("no new execution", "one at " + given.to())
+                .because(isKept ? mapped : renamed, "This result of " + Tasks.name(given) + " was not lost.")
+                .because(given, given.to() + " got that task again.");
     }
 
     /** Heartbeats stop when the job is over, so what a master does after that means nothing. */

@@ -325,22 +325,6 @@ public final class MasterExercise implements Exercise {
         Assignments.avoidTheBusy(shift);
     }
 
-    /** Only what is lost is done again. */
-    static void isNeeded(Shift shift, Event given) {
-        Event renamed = shift.tasks().renamed(given), mapped = shift.tasks().kept(Tasks.name(given), given);
-        boolean isKept = mapped != null;
-        if (renamed == null && !isKept) return;
-        String why = isKept ? mapped.from() + " had reported it as done at " + Times.text(mapped.time())
-                + ", and had neither restarted nor missed a heartbeat since."
-                : "the master had renamed its result at " + Times.text(renamed.time()) + ", and a shared file survives a crash.";
-        throw broken("task-done-again", "A task is done again although nothing of it was lost.",
-                "At " + Times.text(given.time()) + " " + given.to() + " got "
-                + Tasks.name(given) + ". But " + why).upTo(shift.trace(), isKept ? mapped : renamed, given)
-                .expected("no new execution", "one at " + given.to())
-                .because(isKept ? mapped : renamed, "This result of " + Tasks.name(given) + " was not lost.")
-                .because(given, given.to() + " got that task again.");
-    }
-
     @Order(4)
     @Property(kind = Kind.SAFETY, points = 2, rules = {
             @Rule(value = "A file of the result is complete whenever a reader looks at it", mutant = "NoRename"),
