@@ -22,6 +22,7 @@ import distsys.run.Thrown;
 import distsys.run.Uplink;
 import distsys.run.live.LiveRun;
 import distsys.run.live.Processes;
+import distsys.run.search.FaultScript;
 import distsys.run.search.FaultSource;
 import distsys.run.sim.Controls;
 import distsys.run.sim.Shrinker;
@@ -546,6 +547,13 @@ public final class Cluster<N extends Node<?>> {
 
     long ownSeed() {
         return settings.seed();
+    }
+
+    /** What a search has found, with room for its steps and, like the search, without probes. */
+    Run<N> replay(FaultScript found, FaultModel model) {
+        var claims = new Supervision<N>(List.of(), wanted.always(), List.of(), null);
+        return wanting(claims).seed(found.runSeed()).faults(found.faults()).events(settings.events() + found.steps())
+                .run(Duration.ofNanos(found.healed()).plus(model.recovery()));
     }
 
     /** One run of a search. It has no probes, which would take millions of samples in an outage of hours. */

@@ -16,7 +16,6 @@ import distsys.run.search.Searcher;
 import distsys.see.Shown;
 import distsys.trace.Plural;
 import distsys.trace.Times;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -80,16 +79,13 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
     }
 
     /**
-     * The run that fails, with only those faults.
+     * The run that fails, with only those faults, and without probes.
      *
      * @throws IllegalStateException if none has failed
      */
     public Run<N> run() {
         if (!failed()) throw new IllegalStateException("no run has failed; ask failed() first");
-        if (run == null) {
-            Duration end = Duration.ofNanos(found.healed()).plus(model.recovery());
-            run = cluster.seed(found.runSeed()).faults(found.faults()).until(end).run();
-        }
+        if (run == null) run = cluster.replay(found, model);
         return run;
     }
 

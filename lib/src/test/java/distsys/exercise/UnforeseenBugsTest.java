@@ -61,7 +61,7 @@ class UnforeseenBugsTest {
         Report report = Grader.visible(FAILOVER, comparesLengths().load());
         assertEquals("keeps", report.failure().key(), report::text);
         String detail = report.failure().detail();
-        assertTrue(detail.matches("(?s).*search found this run, which has [1-6] faults?:\n.*"),
+        assertTrue(detail.matches("(?s).*search found this run by injecting [1-6] faults?:\n.*"),
                 detail);
         assertFalse(report.failure().trace().changes().isEmpty(),
                 "the run is shown with its fields");

@@ -174,7 +174,7 @@ final class SearchCheck<T, R> implements Consumer<Trial<T>> {
                 .filter(fault -> fault.at().toNanos() <= trace.end()).toList();
         List<String> sentences = FaultWords.of(faults, trace.nodes());
         if (sentences.isEmpty()) return broken;
-        String count = "The check's fault search found this run, which has "
+        String count = "The check's fault search found this run by injecting "
                 + Plural.of(sentences.size(), "fault");
         if (sentences.size() > MOST_TOLD) return broken.adding(count + ".");
         Violation told = broken.adding(count + ":\n  " + String.join("\n  ", sentences));

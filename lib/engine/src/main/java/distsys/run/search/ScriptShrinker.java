@@ -144,14 +144,13 @@ public final class ScriptShrinker {
 
     /** A reader would take a fault's whole length to matter. */
     private void shortenOutages() {
-        for (int i = 0; i < Outages.of(best.faults()).size(); i++) {
-            for (boolean isShorter = true; isShorter; ) {
-                List<Fault> outage = Outages.of(best.faults()).get(i);
-                Duration half = length(outage.getFirst()).dividedBy(2);
-                List<Fault> shorter = best.faults().stream().map(f -> outage.contains(f)
-                        ? Outages.during(f, f.at(), f.at().plus(half)) : f).toList();
-                isShorter = half.toNanos() > MILLISECOND && accepts(with(shorter, best.requests()));
-            }
+        // Outages that become equally long may merge into one, so they are counted each time.
+        for (int i = 0; i < Outages.of(best.faults()).size(); ) {
+            List<Fault> outage = Outages.of(best.faults()).get(i);
+            Duration half = length(outage.getFirst()).dividedBy(2);
+            List<Fault> shorter = best.faults().stream().map(f -> outage.contains(f)
+                    ? Outages.during(f, f.at(), f.at().plus(half)) : f).toList();
+            if (half.toNanos() <= MILLISECOND || !accepts(with(shorter, best.requests()))) i++;
         }
     }
 

@@ -23,6 +23,8 @@ final class Interceptor {
     private final Map<Integer, Integer> holders = new HashMap<>();
     /** By send, the key of its latest duplicate, as a {@link Schedule} derives it. */
     private final Map<Long, Long> twins = new HashMap<>();
+    /** On FIFO links, the released messages that have yet to arrive. */
+    private final List<Item> released = new ArrayList<>();
     private final Function<Object, String> typeOf;
     private final Consumer<Item> queue;
     private final boolean fifo;
@@ -56,8 +58,25 @@ final class Interceptor {
         for (Item item : over.kept) {
             long key = fault instanceof Fault.Repeat ? twinKey(item) : item.key;
             long delay = fifo ? 0 : Math.floorMod(Purpose.LATENCY.draw(key, now), SPREAD);
-            queue.accept(item.copy(now + 1 + delay, key));
+            release(item.copy(now + 1 + delay, key));
         }
+    }
+
+    private void release(Item message) {
+        if (fifo) released.add(message);
+        queue.accept(message);
+    }
+
+    /** Whether this message would overtake a released one, and has been queued behind it. */
+    private boolean waitsItsTurn(Item message) {
+        if (released.remove(message)) return false;
+        for (Item earlier : released) {
+            boolean isSameLink = earlier.from == message.from && earlier.node == message.node;
+            if (!isSameLink || earlier.time < message.time) continue;
+            release(message.copy(earlier.time, message.key));
+            return true;
+        }
+        return false;
     }
 
     private long twinKey(Item item) {
@@ -69,6 +88,7 @@ final class Interceptor {
     boolean putsOff(Item item) {
         if (item.kind != Item.DELIVER) return timers.takes(item);
         if (item.way != Item.UNDER_WAY || item.from == item.node) return false;
+        if (waitsItsTurn(item)) return true;
         for (Active one : active) {
             if (!matches(one.fault, item)) continue;
             if (one.fault instanceof Fault.Hold) return one.kept.add(item);

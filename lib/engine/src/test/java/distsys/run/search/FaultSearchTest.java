@@ -1,6 +1,7 @@
 package distsys.run.search;
 
 import static distsys.Lab.cluster;
+import static distsys.Lab.constant;
 import static distsys.Lab.explore;
 import static distsys.Lab.ms;
 import static distsys.Lab.seconds;
@@ -29,6 +30,7 @@ import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -148,6 +150,29 @@ class FaultSearchTest {
         FaultSearch<Copier> search = search(Rewrites::new).steps(200_000);
         assertEquals(List.of(Fault.Crash.class, Fault.CrashInside.class),
                 search.faults().stream().map(Fault::getClass).toList(), search::text);
+    }
+
+    /** Node 0 sends a number every 10 ms. */
+    static final class Counter extends Node<Integer> {
+        final List<Integer> heard = new ArrayList<>();
+
+        @Override protected void start() {
+            if (id().index() == 0) receive(id(), 0);
+        }
+
+        @Override protected void receive(NodeId from, Integer number) {
+            heard.add(number);
+            if (id().index() > 0 || number == 3) return;
+            broadcast(number);
+            after(ms(10), number + 1);
+        }
+    }
+
+    @Test void noMessageOvertakesOneThatAFifoLinkReleases() {
+        var hold = new Fault.Hold(ms(0), ms(20), List.of(0), List.of(1), null);
+        Run<Counter> run = cluster(2, Counter::new).fifo().latency(constant(ms(10))).fault(hold)
+                .run();
+        assertEquals(List.of(0, 1, 2), run.node(1).heard);
     }
 
     @Test void aLimitOnPatienceTakesAnOutageOfHours() {
