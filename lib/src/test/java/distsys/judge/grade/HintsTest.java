@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class HintsTest {
 
     private static final Exercise POLICY = Exercises.named("01-policy");
-    private static final String BROWSE = "browseAlways", REFUSED = "not-served";
+    private static final String BROWSE = "browseAlways", REFUSED = "refused-although-could-served";
     private static final List<String> GENERAL = List.of(Grader.method(POLICY, BROWSE).getAnnotation(Property.class).hints());
     private static final Mistake STRICT = Mistakes.of(POLICY).known().stream().filter(m -> m.name().equals("StrictBrowsing"))
             .findFirst().orElseThrow();

@@ -81,12 +81,13 @@ class UnfinishedRaftTest {
         assertEquals("Nobody wins the first election.", attempt.headline());
     }
 
-    @Test void withoutALeaderPropertiesKeepTheirPointsButAreNotTestedYet() {
+    @Test void withoutALeaderPropertiesAreNotTestedYetAndEarnNothing() {
         Scope scope = ELECTION.visible().ofStage(1);
         var judgements = new ArrayList<Judgement>();
         Report report = Grader.judge(ELECTION, scope, () -> LocalSubject.of(ELECTION, Campaigns.class), judgements::addAll);
-        List<Row> earned = Row.of(ELECTION, scope, report.findings(), judgements).stream().filter(r -> r.finding().earned() > 0).toList();
-        assertEquals(List.of(Row.State.UNTESTED), earned.stream().map(Row::state).distinct().toList());
+        List<Row> rows = Row.of(ELECTION, scope, report.findings(), judgements);
+        assertTrue(rows.stream().anyMatch(row -> row.state() == Row.State.UNTESTED), report::text);
+        assertEquals(0, report.points(), report::text);
     }
 
     private static Attempt check(Class<?> raft) {
