@@ -12,7 +12,7 @@ READ_ONLY = {
     "Cluster": """
         always bandwidth client crash crashesInside distance distances drift duplication events fault faults fifo
         keeping latency live liveInProcesses loss machine names partition probe randomFaults randomSplits replay run
-        seed seeds shrink skew split strict until uplink with withClients withSplits withoutFields""",
+        searchFaults seed seeds shrink skew split strict until uplink with withClients withSplits withoutFields""",
     "Copyable": "clearCaches new validate with",
     "Exploration": """
         always alwaysPossibly budget client clock cluster commands crashes crashesBetween cuts debug depth duplicates
