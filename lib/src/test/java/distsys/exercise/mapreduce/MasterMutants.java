@@ -1,7 +1,6 @@
 package distsys.exercise.mapreduce;
 
 import distsys.algo.mapreduce.Protocol.Done;
-import distsys.algo.mapreduce.Protocol.Failed;
 import distsys.algo.mapreduce.Protocol.Finished;
 import distsys.algo.mapreduce.Protocol.MapTask;
 import distsys.algo.mapreduce.Protocol.ReduceTask;

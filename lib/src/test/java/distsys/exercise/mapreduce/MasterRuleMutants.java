@@ -6,7 +6,6 @@ import distsys.algo.mapreduce.Protocol.Finished;
 import distsys.algo.mapreduce.Protocol.MapTask;
 import distsys.algo.mapreduce.Protocol.ReduceTask;
 import distsys.algo.mapreduce.Protocol.Rename;
-import distsys.algo.mapreduce.Protocol.Started;
 import distsys.algo.mapreduce.Protocol.Task;
 import distsys.exercise.Mutant;
 import distsys.model.NodeId;
