@@ -124,6 +124,15 @@ public sealed interface Fault {
         }
     }
 
+    /** Like {@link Hold}, but only the first such message is held. Later ones overtake it, even on a FIFO link. */
+    record HoldFirst(Duration at, Duration until, List<Integer> from, List<Integer> to, String type) implements Fault, OnArrival {
+        public HoldFirst {
+            span(at, until);
+            from = sorted(from);
+            to = sorted(to);
+        }
+    }
+
     /** Messages of this type arrive, and arrive again within 1 ms after {@code until}. */
     record Repeat(Duration at, Duration until, List<Integer> from, List<Integer> to, String type) implements Fault, OnArrival {
         /** Only this many are repeated: the first ones. */

@@ -86,6 +86,8 @@ class EveryFaultTest {
                 new Case(NO_PINGS, new Fault.Clog(NOW, LONG, List.of(0), List.of(1))),
                 new Case(DROPS, new Fault.Drop(NOW, null, List.of(0), List.of(1), "Ping")),
                 new Case(NO_PINGS, new Fault.Hold(NOW, LONG, List.of(0), List.of(1), null)),
+                new Case(t -> t.keptOfKind(Kind.DELIVER).stream().anyMatch(e -> e.time() - t.event(e.cause()).time() > SOON.toNanos() / 2),
+                        new Fault.HoldFirst(NOW, LATER, List.of(0), List.of(1), "Ping")),
                 new Case(t -> t.keptOfKind(Kind.DELIVER).size() > t.keptOfKind(Kind.SEND).size(),
                         new Fault.Repeat(NOW, SOON, List.of(0), List.of(1), "Ping")),
                 new Case(t -> fires(t, 0).findAny().isEmpty(), new Fault.LateTimers(NOW, LONG, List.of(0))),
@@ -169,15 +171,15 @@ class EveryFaultTest {
             }).toList();
             var refused = new StringBuilder();
             for (var run : threads.invokeAll(runs)) refused.append(run.get());
-            assertEquals("DropHoldRepeatLateTimersLostMessageLoseOneDelayOneDuplicateOneCrashAtSend", refused.toString());
+            assertEquals("DropHoldHoldFirstRepeatLateTimersLostMessageLoseOneDelayOneDuplicateOneCrashAtSend", refused.toString());
         }
     }
 
     @Test @DisplayName("in processes, which refuse those of clocks and work as well")
     void processes() {
         var refused = cases().values().stream().map(each -> each.plan[0]).filter(f -> f.refusal(Fault.Engine.PROCESSES) != null).toList();
-        assertEquals(List.of("Drop", "Hold", "Repeat", "LateTimers", "Straggler", "LostMessage", "LoseOne", "DelayOne", "DuplicateOne",
-                "CrashAtSend", "ClockJump", "ClockDrift", "ClockStrobe"),
+        assertEquals(List.of("Drop", "Hold", "HoldFirst", "Repeat", "LateTimers", "Straggler", "LostMessage", "LoseOne", "DelayOne",
+                "DuplicateOne", "CrashAtSend", "ClockJump", "ClockDrift", "ClockStrobe"),
                 refused.stream().map(f -> f.getClass().getSimpleName()).toList());
         for (Fault fault : refused) {
             var why = assertThrows(IllegalArgumentException.class, () -> witnesses().fault(fault).liveInProcesses(ms(1)));

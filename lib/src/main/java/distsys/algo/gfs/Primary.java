@@ -178,6 +178,7 @@ public abstract class Primary extends Station {
         if (next.version() > asked.version() || own != null && own.version() > asked.version()) {
             // §4.5: from a lease that another one has followed.
             send(primary, new Stored(asked, false));
+            refuseSuccessors(asked);
             return;
         }
         if (!keepsOrder()) next = asked;
@@ -187,6 +188,16 @@ public abstract class Primary extends Station {
             next = next.next();
         }
         due.put(asked.chunk(), next);
+    }
+
+    /** The mutations that have been waiting for a refused one will never have their turn. */
+    private void refuseSuccessors(Mutation refused) {
+        for (Early waiting : List.copyOf(early.values())) {
+            Mutation later = waiting.put().mutation();
+            if (later.chunk() != refused.chunk() || later.version() != refused.version()) continue;
+            early.remove(later.toString());
+            send(waiting.primary(), new Stored(later, false));
+        }
     }
 
     /** For replicas whose disk has errors of its own. */

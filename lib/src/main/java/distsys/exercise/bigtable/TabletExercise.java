@@ -97,7 +97,7 @@ public final class TabletExercise implements Exercise {
 
     /** Its runs mix compactions and crashes, which only one property asks for. */
     @Override public Search<?, ?> search() {
-        return Search.<Tablet, Customer>of(Customer::new).steps(40_000).checking("halfway", (trial, run) -> reads(trial, run));
+        return Search.<Tablet, Customer>of(Customer::new).steps(80_000).checking("halfway", (trial, run) -> reads(trial, run));
     }
 
     @Order(1)

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 /** The runs of the lock's fault search. Links and processes can be slow, but nothing is lost. */
 final class LockSearch {
 
-    static final long STEPS = 40_000;
+    static final long STEPS = 60_000;
     /** How often a {@link Lock} wants the resource. */
     private static final int WISHES = 3;
     /** The task sets no deadline. */

@@ -111,8 +111,8 @@ final class Market {
         nodes.add(() -> new Echo(customers));
         FaultModel model = FaultModel.among(1 + count).crashing(List.of(0)).cueing(1 + count).recoveringWithin(AFTERMATH);
         // Among all the faults of the network, moves would be rare.
-        trial.underFaults(draws.chance(0.6) ? model.only(Failure.CRASH_IN_HANDLER)
-                : model.only(Failure.CRASH_IN_HANDLER, Failure.LOSS, Failure.DELAY, Failure.DUPLICATION));
+        trial.underFaults(draws.chance(0.6) ? model.only(Failure.CRASH, Failure.CRASH_IN_HANDLER)
+                : model.only(Failure.CRASH, Failure.CRASH_IN_HANDLER, Failure.LOSS, Failure.DELAY, Failure.DUPLICATION));
         return trial.run(trial.settings().withLatency(Latencies.draw(draws)), nodes).trace();
     }
 

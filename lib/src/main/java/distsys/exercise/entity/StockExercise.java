@@ -59,7 +59,7 @@ public final class StockExercise implements Exercise {
 
     /** The stock may move in any of its runs, so a stock that does not use its disk yet loses only the points for moves. */
     @Override public Search<?, ?> search() {
-        return Search.of(Market::searched).steps(70_000).checking("moves", StockExercise::keepsItsWord);
+        return Search.of(Market::searched).steps(100_000).checking("moves", StockExercise::keepsItsWord);
     }
 
     @Order(1)

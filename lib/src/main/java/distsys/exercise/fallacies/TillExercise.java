@@ -83,7 +83,7 @@ public final class TillExercise implements Exercise {
     }
 
     @Override public Search<?, ?> search() {
-        return Search.<Node<?>, Reporting>of(trial -> Reporting.of(trial, World.SEARCHED)).steps(60_000)
+        return Search.<Node<?>, Reporting>of(trial -> Reporting.of(trial, World.SEARCHED)).steps(80_000)
                 .checking("onceAndRight", TillExercise::rightAmounts).checking("notFooled", TillExercise::notTooEarly)
                 .checking("allBooked", TillExercise::finished);
     }

@@ -98,7 +98,7 @@ public final class AppendExercise implements Exercise {
     private static final String WROTE = "did your primary write anything";
 
     @Override public Search<?, ?> search() {
-        return Search.of(Appends::searched).steps(30_000).checking("answers", AppendExercise::answered)
+        return Search.of(Appends::searched).steps(60_000).checking("answers", AppendExercise::answered)
                 .checking("everywhere", AppendExercise::onAllReplicas).checking("end", AppendExercise::atTheEnd)
                 .checking("fills", AppendExercise::padded).checking("lease", AppendExercise::underLease);
     }
@@ -179,7 +179,7 @@ public final class AppendExercise implements Exercise {
             if (!(answer.message() instanceof Failed)) continue;
             boolean led = run.leads(a.primary(), a.chunk(), run.came(a));
             trial.saw(led ? "a disk that refuses" : "a primary without a lease");
-            if (!led || run.refuses(null, a.at(), answer.at())) continue;
+            if (!led || run.refuses(null, a.at(), answer.at()) || run.isSuperseded(a, answer.at())) continue;
             var wrong = broken("append-failed-no-reason", "An append failed for no reason.",
                     a.client() + " asked " + a.primary() + " at " + Times.text(a.at())
                     + " to append " + a.data().name() + ". It had the lease when the request arrived, and no disk refused to write, "
@@ -315,6 +315,7 @@ public final class AppendExercise implements Exercise {
                         .expected("an append", "NextChunk");
                 throw new AppendStory(run.trace, a).tell(wrong);
             }
+            if (run.mayHaveRefusedPadding(a.chunk())) continue;
             for (NodeId replica : run.replicas()) {
                 int length = run.at(replica, a.chunk(), run.settled(sent)).length();
                 if (length == Chunk.BLOCKS || run.refuses(replica, Duration.ZERO, run.settled(sent))) continue;

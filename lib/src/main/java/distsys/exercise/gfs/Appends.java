@@ -24,7 +24,6 @@ import distsys.trace.LogLine;
 import distsys.trace.MessageText;
 import distsys.trace.Trace;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -51,7 +50,7 @@ final class Appends {
     static final Duration SOON = Duration.ofMillis(7);
     private static final Distribution LATENCY = Distribution.uniform(Duration.ofNanos(100_000), Duration.ofMillis(3));
     /** In the search, so few chunks have a lease, and a client stops after so many attempts. That keeps its runs short. */
-    private static final int SEARCHED_CHUNKS = 4, SEARCHED_ATTEMPTS = 10;
+    private static final int SEARCHED_CHUNKS = 4, SEARCHED_ATTEMPTS = 16;
     private static final Pattern WROTE = Pattern.compile("chunk (\\d{1,9}): (\\S+) at (\\d{1,9}), (\\d{1,9})");
 
     /** A client's attempt to append something, and the answers it got, in the run's time. */
@@ -68,26 +67,44 @@ final class Appends {
     record Wrote(Event event, NodeId node, int chunk, Data data, int offset, int length, boolean orders) {}
 
     /** A chunkserver got the lease of a chunk, or lost it. */
-    private record LeaseChange(NodeId node, int chunk, long time, boolean holds) {}
+    private record LeaseChange(NodeId node, int chunk, long time, boolean holds, long version) {}
 
-    /** Makes the first chunkserver the primary of everything, and later grants a lease without end. */
+    /** From this time on, this chunkserver is the primary of everything. */
+    private record Tenure(Duration from, int primary, int version) {
+        static final Tenure FIRST = new Tenure(Duration.ZERO, 1, 1);
+
+        Tenure shifted(Duration by) {
+            return new Tenure(from.plus(by), primary, version);
+        }
+    }
+
+    /** Grants the leases of one tenure after another. Those of the last never end. */
     private static final class Granter extends Node<Object> {
         private record Change() {}
 
-        private final int first, chunks, nextPrimary, nextVersion;
-        private final Duration lasts;
+        private final int first, chunks;
+        private final List<Tenure> tenures;
+        private int granted;
 
-        Granter(int first, int chunks, Duration lasts, int nextPrimary, int nextVersion) {
+        Granter(int first, int chunks, List<Tenure> tenures) {
             this.first = first;
             this.chunks = chunks;
-            this.lasts = lasts;
-            this.nextPrimary = nextPrimary;
-            this.nextVersion = nextVersion;
+            this.tenures = tenures;
         }
 
         @Override protected void start() {
-            grant(1, 1, (int) lasts.toMillis());
-            after(lasts.plus(GAP), new Change());
+            grantNext();
+        }
+
+        private void grantNext() {
+            Tenure next = tenures.get(granted++);
+            if (granted == tenures.size()) {
+                grant(next.primary(), next.version(), 0);
+                return;
+            }
+            Duration untilChange = tenures.get(granted).from().minus(next.from());
+            grant(next.primary(), next.version(), (int) untilChange.minus(GAP).toMillis());
+            after(untilChange, new Change());
         }
 
         private void grant(int primary, int version, int millis) {
@@ -99,7 +116,7 @@ final class Appends {
         }
 
         @Override protected void receive(NodeId from, Object message) {
-            if (message instanceof Change) grant(nextPrimary, nextVersion, 0);
+            if (message instanceof Change) grantNext();
         }
     }
 
@@ -111,17 +128,18 @@ final class Appends {
         private record Next() {}
 
         private final int records, mostAttempts;
-        private final Duration moves;
+        /** The tenures, with the times at which it hears of them. */
+        private final List<Tenure> news;
         private final List<Attempt> attempts = new ArrayList<>();
         private int number, chunk;
         private boolean again;
         private Data data;
 
-        Customer(int first, int records, int mostAttempts, Duration moves) {
+        Customer(int first, int records, int mostAttempts, List<Tenure> news) {
             chunk = first;
             this.records = records;
             this.mostAttempts = mostAttempts;
-            this.moves = moves;
+            this.news = news;
         }
 
         @Override protected void start() {
@@ -131,7 +149,8 @@ final class Appends {
         @Override protected void receive(NodeId from, Object message) {
             if (message instanceof Next) {
                 if (data == null) data = new Data(id() + "-" + ++number, 1 + random().nextInt(Chunk.BLOCKS / 4));
-                NodeId primary = members().get(now().compareTo(moves) < 0 ? 1 : 2);
+                NodeId primary = members().get(1);
+                for (Tenure tenure : news) if (now().compareTo(tenure.from()) >= 0) primary = members().get(tenure.primary());
                 attempts.add(new Attempt(id(), primary, chunk, data, now(), new ArrayList<>(1)));
                 send(primary, new Append(chunk, data));
                 return;
@@ -206,20 +225,23 @@ final class Appends {
         Duration fills = Duration.ofMillis(10 + draws.nextInt(15 * trial.length()));
         var disk = new Fault.DiskFull(fills, fills.plusMillis(10 + draws.nextInt(20)), 1 + draws.nextInt(3));
         var full = new ArrayList<>(List.of(disk));
-        var nodes = servers(trial, () -> new Granter(first, CHUNKS, changes, 2, 2));
+        var second = new Tenure(changes.plus(GAP), 2, 2);
+        var nodes = servers(trial, () -> new Granter(first, CHUNKS, List.of(Tenure.FIRST, second)));
         for (int i = 0; i < trial.size(); i++) {
-            Duration moves = changes.plusMillis(draws.nextInt(50) - 10);
-            nodes.add(() -> new Customer(first, trial.length(), Integer.MAX_VALUE, moves));
+            List<Tenure> news = List.of(heardOf(second, draws));
+            nodes.add(() -> new Customer(first, trial.length(), Integer.MAX_VALUE, news));
         }
         // The third chunkserver is always a secondary, so now and then both secondaries refuse the same record.
         if (disk.node() != 3 && draws.chance(0.5)) full.add(new Fault.DiskFull(disk.at(), disk.until(), 3));
         return new Appends(trial.run(settings(trial, LATENCY, full), nodes), full, false);
     }
 
-    /**
-     * A run of the fault search, which holds messages up while disks refuse and the lease lapses. The task loses no message. The first
-     * chunkserver stays the primary, because a successor would reject its late mutations, for which the task has no rule.
-     */
+    /** Too early or too late. */
+    private static Tenure heardOf(Tenure tenure, Keyed draws) {
+        return tenure.shifted(Duration.ofMillis(draws.nextInt(50) - 10).minus(GAP));
+    }
+
+    /** A run of the fault search, which holds messages up while disks refuse and the lease lapses or moves. The task loses no message. */
     static Appends searched(Trial<Primary> trial) {
         Keyed draws = trial.draws(2);
         var full = new ArrayList<Fault.DiskFull>();
@@ -227,17 +249,28 @@ final class Appends {
             Duration fills = Duration.ofMillis(10 + draws.nextInt(120));
             if (draws.chance(0.5)) full.add(new Fault.DiskFull(fills, fills.plusMillis(2 + draws.nextInt(40)), server));
         }
-        // A secondary never answers a mutation whose predecessor is overtaken by a newer version. So that needs links that keep order.
-        boolean isNewVersion = draws.chance(0.4);
-        Duration lasts = Duration.ofMillis(15 + draws.nextInt(200));
-        var nodes = servers(trial, () -> new Granter(0, SEARCHED_CHUNKS, lasts, 1, isNewVersion ? 2 : 1));
-        for (int left = 2 + draws.nextInt(2); left > 0; left--) {
-            nodes.add(() -> new Customer(0, SEARCHED_ATTEMPTS, SEARCHED_ATTEMPTS, ChronoUnit.FOREVER.getDuration()));
+        List<Tenure> tenures = tenures(draws);
+        var nodes = servers(trial, () -> new Granter(0, SEARCHED_CHUNKS, tenures));
+        for (int left = 1 + draws.nextInt(3); left > 0; left--) {
+            List<Tenure> news = tenures.stream().map(tenure -> heardOf(tenure, draws)).toList();
+            nodes.add(() -> new Customer(0, SEARCHED_ATTEMPTS, SEARCHED_ATTEMPTS, news));
         }
-        // Such links would release held requests at the same instant, and the claims tell attempts apart by their times.
-        List<Integer> network = IntStream.range(1, isNewVersion || draws.chance(0.5) ? 4 : nodes.size()).boxed().toList();
+        List<Integer> network = IntStream.range(1, draws.chance(0.5) ? 4 : nodes.size()).boxed().toList();
         trial.underFaults(FaultModel.among(network).only(Failure.DELAY).timingOutAfter(GAP).recoveringWithin(END));
-        return new Appends(trial.run(settings(trial, LATENCY, full).withFifo(isNewVersion), nodes), full, true);
+        return new Appends(trial.run(settings(trial, LATENCY, full), nodes), full, true);
+    }
+
+    /** A lease that is renewed may keep its version. */
+    private static List<Tenure> tenures(Keyed draws) {
+        var tenures = new ArrayList<>(List.of(Tenure.FIRST));
+        int changes = 1 + draws.nextInt(3);
+        for (int i = 0; i < changes; i++) {
+            Tenure last = tenures.getLast();
+            int primary = draws.pick(List.of(1, 1, 2, 2, 3));
+            int version = last.version() + (primary == last.primary() && draws.chance(0.5) ? 0 : 1);
+            tenures.add(new Tenure(last.from().plus(GAP).plusMillis(15 + draws.nextInt(120 / changes)), primary, version));
+        }
+        return List.copyOf(tenures);
     }
 
     private static List<Supplier<? extends Node<?>>> servers(Trial<Primary> trial, Supplier<Granter> master) {
@@ -262,7 +295,7 @@ final class Appends {
             String replica = e.node() + " " + message.text("chunk"), version = message.text("version");
             if (isGrant) versions.put(replica, version);
             if (version.equals(versions.get(replica))) {
-                leases.add(new LeaseChange(e.node(), (int) message.number("chunk"), e.time(), isGrant));
+                leases.add(new LeaseChange(e.node(), (int) message.number("chunk"), e.time(), isGrant, message.number("version")));
             }
         }
     }
@@ -270,7 +303,8 @@ final class Appends {
     /** A run in which a second attempt arrives before the first has been answered. */
     static Appends overlapping(Trial<Primary> trial) {
         return trial.once("overlapping", () -> {
-            var nodes = servers(trial, () -> new Granter(0, CHUNKS, Duration.ofSeconds(1), 2, 2));
+            var second = new Tenure(GAP.plusSeconds(1), 2, 2);
+            var nodes = servers(trial, () -> new Granter(0, CHUNKS, List.of(Tenure.FIRST, second)));
             nodes.add(Impatient::new);
             Settings calm = settings(trial, Distribution.constant(Duration.ofMillis(1)), List.of());
             return new Appends(trial.run(calm, nodes), List.of(), false);
@@ -346,6 +380,22 @@ final class Appends {
             if (change.chunk == chunk && change.time <= time && change.node.equals(node)) return change.holds;
         }
         return false;
+    }
+
+    /** Whether the search may have held a mutation of this attempt until a newer lease made the secondaries refuse it. */
+    boolean isSuperseded(Attempt attempt, Duration by) {
+        return isSearched && version(attempt.chunk, by) > version(attempt.chunk, came(attempt));
+    }
+
+    /** The same for padding, which a client that is sent on to the next chunk need not have caused itself. */
+    boolean mayHaveRefusedPadding(int chunk) {
+        return isSearched && writes.stream().anyMatch(w -> w.orders && w.chunk == chunk && w.offset + w.data.blocks() == Chunk.BLOCKS
+                && version(chunk, end) > version(chunk, Duration.ofNanos(w.event.time())));
+    }
+
+    private long version(int chunk, Duration time) {
+        return leases.stream().filter(change -> change.chunk == chunk && change.time <= time.toNanos())
+                .mapToLong(LeaseChange::version).max().orElse(0);
     }
 
     /** By when the replicas have acted on what was sent to them at this time. */

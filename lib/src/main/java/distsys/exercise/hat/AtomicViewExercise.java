@@ -66,7 +66,7 @@ import org.junit.jupiter.api.Order;
 public final class AtomicViewExercise implements Exercise {
 
     @Override public Search<?, ?> search() {
-        return Search.of(Pages::searched).steps(60_000).checking("whole", AtomicViewExercise::seenWhole)
+        return Search.of(Pages::searched).steps(80_000).checking("whole", AtomicViewExercise::seenWhole)
                 .checking("answers", AtomicViewExercise::answeredOnce).checking("shows", AtomicViewExercise::showsLatest);
     }
 

@@ -75,7 +75,7 @@ final class StoreSearch {
         var errands = new ArrayList<List<Errand>>();
         for (int customer = 0; customer < customers; customer++) {
             var mine = new ArrayList<Errand>();
-            int pause = draws.pick(List.of(150, 400));
+            int pause = draws.pick(List.of(40, 150, 400));
             for (Duration at = Weather.BEGIN; at.compareTo(until) < 0;
                     at = at.plusMillis(draws.nextInt(pause))) {
                 String key = Serving.key(sharesKeys ? draws.nextInt(2) : customer);

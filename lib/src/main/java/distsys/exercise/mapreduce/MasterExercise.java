@@ -120,7 +120,7 @@ public final class MasterExercise implements Exercise {
     private static final int BEGINNING = 60;
 
     @Override public Search<?, ?> search() {
-        return Search.of(MasterSearch::run).onlyIf(MasterSearch::isFair).steps(50_000)
+        return Search.of(MasterSearch::run).onlyIf(MasterSearch::isFair).steps(80_000)
                 .checking("crashes", (trial, run) -> run.recovers(trial)).checking("whole", run -> publishes(run.shift()))
                 .checking("slow", MasterSearch::backsUp);
     }

@@ -30,7 +30,7 @@ record MasterSearch(Shift shift, Duration deadline, boolean isFair, boolean hasS
 
     static MasterSearch run(Trial<Node<?>> trial) {
         Draws draws = trial.draws(20);
-        int workers = draws.pick(List.of(1, 2, 2, 3, 3)), maps = 1 + draws.nextInt(4);
+        int workers = draws.pick(List.of(1, 2, 2, 3, 3, 4)), maps = 1 + draws.nextInt(4);
         var faults = new ArrayList<Fault>();
         for (int worker = FIRST; worker < FIRST + workers; worker++) {
             if (draws.chance(0.3)) faults.add(cut(draws, worker));
@@ -60,7 +60,7 @@ record MasterSearch(Shift shift, Duration deadline, boolean isFair, boolean hasS
 
     private static Fault straggler(Draws draws, int worker) {
         Duration at = Duration.ofMillis(draws.chance(0.5) ? 0 : draws.nextInt(20_000));
-        return new Fault.Straggler(at, at.plusSeconds(60), worker, 5 + draws.nextInt(25));
+        return new Fault.Straggler(at, at.plusSeconds(60), worker, 5 + draws.nextInt(55));
     }
 
     /** The search does that to skip time, but the lab's master never fails. */
@@ -77,6 +77,7 @@ record MasterSearch(Shift shift, Duration deadline, boolean isFair, boolean hasS
     void recovers(Trial<Node<?>> trial) {
         MasterExercise.complete(trial, shift, deadline);
         MasterExercise.forgetsTheLost(shift);
+        IdleWorkers.areNone(shift, false);
         // With a straggler, these would also blame the crashes for a mistake in the backups.
         if (!hasStraggler) MasterExercise.forgetsNoOthers(shift);
     }
@@ -84,6 +85,7 @@ record MasterSearch(Shift shift, Duration deadline, boolean isFair, boolean hasS
     void backsUp() {
         Assignments.areNotEarly(shift);
         Results.areTheFirst(shift);
+        if (hasStraggler) IdleWorkers.areNone(shift, true);
         if (hasStraggler) MasterExercise.forgetsNoOthers(shift);
     }
 }

@@ -64,6 +64,26 @@ final class Tasks {
         return contact;
     }
 
+    /** The names of the map tasks. */
+    List<String> maps() {
+        return maps;
+    }
+
+    /** The names of the reduce tasks. */
+    List<String> reduces() {
+        return reduces;
+    }
+
+    /** All that the master heard from workers, in order. */
+    List<Event> heard() {
+        return heard;
+    }
+
+    /** The messages with which the master gave this task out, up to this time. */
+    List<Event> executions(String task, long by) {
+        return given.stream().filter(e -> e.time() <= by && cachedName(e).equals(task)).toList();
+    }
+
     List<Event> renames() {
         return renames;
     }
@@ -154,7 +174,7 @@ final class Tasks {
     }
 
     /** Whether the sender of this heartbeat has answered all that it was given since it started, and gets nothing until then. */
-    private boolean isFree(Event beat, long until) {
+    boolean isFree(Event beat, long until) {
         var open = new ArrayList<String>();
         long since = -1;
         for (Event e : heard) if (e.seq() < beat.seq() && e.from().equals(beat.from()) && e.type().equals("Started")) since = e.seq();

@@ -126,6 +126,11 @@ final class RaftSearch {
         return goal != null && Arrays.stream(reached).allMatch(i -> i >= Seen.committedIndex(goal));
     }
 
+    /** No term has two leaders, or could have had. */
+    Seen electsOne() {
+        return Ballots.check(Claims.oneLeader(run));
+    }
+
     /**
      * No term has two leaders, no index two commands and no note two indexes, and a majority has
      * each note that is committed.

@@ -78,8 +78,12 @@ public record Scope(String name, long cohort, int runs, int length, List<Integer
 
     /** Run {@code i}, from 0. */
     Told run(int i) {
-        int drawn = runs - also.size();
-        return i < drawn ? new Told(seed(i), size(i), length(i)) : also.get(i - drawn);
+        return i < drawn() ? new Told(seed(i), size(i), length(i)) : also.get(i - drawn());
+    }
+
+    /** How many of the runs have seeds of the cohort. */
+    int drawn() {
+        return runs - also.size();
     }
 
     /** The seed of run {@code i}, from 0. At most ten digits, so that it can be typed again. */

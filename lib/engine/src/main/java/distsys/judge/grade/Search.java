@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 
 /**
  * An exercise's fault search: many short runs under faults that nobody has scripted, each of which
- * ends with everything healed. It runs on every seed, once a property's other runs have passed, and
- * not in stages. A failure is shown with only the faults that it needs.
+ * ends with everything healed. It runs once a property's other runs have passed, and not in
+ * stages. A failure is shown with only the faults that it needs.
  *
  * {@snippet :
  * @Override public Search<?, ?> search() {
@@ -76,7 +76,7 @@ public final class Search<T, R> {
 
     /**
      * How many deliveries, losses and timers the visible check's search takes in all; 60,000 if not
-     * set. The check that counts takes three times as many.
+     * set. The check that counts takes six times as many, if it has enough seeds.
      */
     public Search<T, R> steps(long visible) {
         if (visible < 1) throw new IllegalArgumentException("a search takes at least 1 step");

@@ -17,12 +17,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Runs a {@link Search} for one property and one seed. All properties share its runs. */
 final class SearchCheck<T, R> implements Consumer<Trial<T>> {
 
-    /** The check that counts searches this many times as long. */
-    private static final int LONGER = 3;
+    /** The check that counts searches on up to this many times as many seeds. */
+    private static final int LONGER = 6;
+    /** The steps of one seed. Far fewer would leave no room for a long outage. */
+    private static final long PORTION = 16_000;
+    /** On one of this many seeds, the search simulates a long outage. */
+    private static final int PER_OUTAGE = 5;
     /** Of the learner's code, for each step of the search: room for a scan of a long log. */
     private static final long CODE_PER_STEP = 2_000;
     /** More faults than this are counted rather than told. */
@@ -32,13 +38,16 @@ final class SearchCheck<T, R> implements Consumer<Trial<T>> {
 
     private final Search<T, R> search;
     private final String property;
-    /** For each seed. */
+    /** For each seed that is searched. */
     private final long steps;
+    /** The seeds that only have scripted runs. */
+    private final Set<Long> leftOut;
 
-    private SearchCheck(Search<T, R> search, String property, long steps) {
+    private SearchCheck(Search<T, R> search, String property, long steps, Set<Long> leftOut) {
         this.search = search;
         this.property = property;
         this.steps = steps;
+        this.leftOut = leftOut;
     }
 
     /** Null if the exercise's search has no claim for this property. */
@@ -49,17 +58,23 @@ final class SearchCheck<T, R> implements Consumer<Trial<T>> {
         search.claims.keySet().forEach(key -> Grader.method(exercise, key));    // refuses a typo
         if (!search.claims.containsKey(property)) return null;
         // Not of this scope's own runs: a seed must give the same search when it is repeated alone.
+        long portions = Math.min(Math.max(PER_OUTAGE, search.steps / PORTION), exercise.visible().drawn());
         Scope whole = scope.isVisible() ? exercise.visible() : exercise.submission();
-        long all = scope.isVisible() ? search.steps : LONGER * search.steps;
-        return new SearchCheck<>(search, property, all / (whole.runs() - whole.also().size()));
+        Set<Long> leftOut = IntStream.range(0, whole.drawn())
+                .skip(scope.isVisible() ? portions : LONGER * portions)
+                .mapToObj(whole.withCohort(scope.cohort())::seed).collect(Collectors.toSet());
+        return new SearchCheck<>(search, property, search.steps / portions, leftOut);
     }
 
-    /** The steps that the learner's code may take for it, on this many seeds. */
-    long budget(int seeds) {
+    /** The steps that the learner's code may take for it, on this scope's seeds. */
+    long budget(Scope scope) {
+        long seeds = IntStream.range(0, scope.runs())
+                .filter(i -> !leftOut.contains(scope.run(i).seed())).count();
         return CODE_PER_STEP * (steps * seeds + ScriptShrinker.BUDGET);
     }
 
     @Override public void accept(Trial<T> trial) {
+        if (leftOut.contains(trial.seed())) return;
         FaultScript found = trial.once(Search.class, () -> find(trial)).get(property);
         if (found == null) return;
         // A failure counts only if ordinary faults repeat it.
@@ -124,8 +139,9 @@ final class SearchCheck<T, R> implements Consumer<Trial<T>> {
     }
 
     static Searcher searcher(Trial<?> trial, long steps) {
-        // One seed's share of the steps is too small for a long outage, so a few get them all.
-        return new Searcher(trial.seed(), steps, trial.seed() % 5 == 0 ? steps * 9 / 10 : 0);
+        // A share of each seed's steps would be too small for a long outage, so a few get them all.
+        boolean hasOutage = trial.seed() % PER_OUTAGE == 0;
+        return new Searcher(trial.seed(), steps, hasOutage ? steps * 9 / 10 : 0);
     }
 
     /** An answer may throw on what the task rules out, so that counts only in a fair run. */

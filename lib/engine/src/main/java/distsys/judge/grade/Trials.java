@@ -163,7 +163,7 @@ public final class Trials<T> {
     }
 
     private long budget() {
-        return (searches() ? 2 * steps : steps) + (faultSearch == null ? 0 : faultSearch.budget(scope.runs()));
+        return (searches() ? 2 * steps : steps) + (faultSearch == null ? 0 : faultSearch.budget(scope));
     }
 
     /** Makes the next seed's runs, with the steps that the earlier turns have left. Only the stop button's exception gets out. */

@@ -130,7 +130,7 @@ final class Chain implements FaultSource {
         if (e.node() == null || !aim.isInModel(e.node().index())) return;
         Kind kind = e.kind();
         if (kind == Kind.CRASH) moves.crashed(e);
-        if (kind == Kind.DROP || kind == Kind.SEND) faults.count(e, run.typeOf(value));
+        if (kind == Kind.DROP) faults.count(e, run.typeOf(value));
         if (kind == Kind.SEND) idleMoves = 0;
         String name = switch (kind) {
             case SEND, DELIVER, FIRE -> run.typeOf(value);
@@ -139,6 +139,7 @@ final class Chain implements FaultSource {
             default -> null;
         };
         if (name == null) return;
+        if (e.isMessage()) faults.count(e, name);
         int signal = searcher.signals.of(kind, name);
         if (trigger.hasSeenItsSignal()) return;             // the aim stays on that event
         aim.note(e, name);
@@ -163,8 +164,9 @@ final class Chain implements FaultSource {
 
     private void chooseEnd(List<Open> begun, Move move, long now) {
         if (begun.isEmpty()) return;
-        boolean stays = style.outage() == Outage.NONE ? move == Move.SPLIT && draws.chance(0.85)
-                : movesMade == style.length() || draws.chance(0.5);
+        boolean stays = begun.getFirst().isEndedByAnEcho()
+                || (style.outage() == Outage.NONE ? move == Move.SPLIT && draws.chance(0.85)
+                : movesMade == style.length() || draws.chance(0.5));
         boolean isByMoves = !stays && draws.chance(style.tactic().endedByMoves);
         int lastMove = isByMoves ? movesMade + (int) logScale(draws, 1, 9) : Integer.MAX_VALUE;
         long end = now + (stays || isByMoves ? style.longest() : style.duration(draws));

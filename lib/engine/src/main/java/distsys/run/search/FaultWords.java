@@ -34,6 +34,8 @@ public final class FaultWords {
                     + (f.oneWay() ? " could not send to " : " could not talk to ") + names(f.to());
             case Fault.Drop f -> span + messages(f) + " were lost";
             case Fault.Hold f -> span + messages(f) + " were held back";
+            case Fault.HoldFirst f -> "After " + at + ", the first of the " + messages(f)
+                    + " was held back until " + until;
             case Fault.Repeat f -> "At " + until + ", " + messages(f) + " since " + at
                     + " arrived again";
             case Fault.Crash _ -> span + names(crashed(together))

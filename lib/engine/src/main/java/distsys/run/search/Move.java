@@ -15,7 +15,9 @@ enum Move {
     CUT(3, 2, Failure.LOSS, Failure.DELAY),
     DROP(5, 2, Failure.LOSS),
     HOLD(6, 5, Failure.DELAY),
-    REPEAT(5, 3, Failure.DUPLICATION),
+    /** Holds one message, which later ones overtake. */
+    HOLD_FIRST(6, 6, Failure.DELAY),
+    REPEAT(6, 4, Failure.DUPLICATION),
     CRASH(7, 6, Failure.CRASH),
     /** One node, or all, crash and restart immediately. */
     REBOOT(4, 22, Failure.CRASH),
@@ -23,8 +25,8 @@ enum Move {
     /** A crash just before a sync that follows a send or another sync. */
     CRASH_BEFORE_SYNC(8, 5, Failure.CRASH_IN_HANDLER),
     PAUSE(3, 3, Failure.PAUSE),
-    /** Holds back the timers of one node, or of all but one. */
-    STALL(4, 3, Failure.PAUSE),
+    /** Holds back the timers of one node, or of several, which then fire at the same instant. */
+    STALL(5, 4, Failure.PAUSE),
     /** Cues a burst of requests. */
     REQUESTS(8, 4),
     /** Ends all faults so far. */

@@ -9,6 +9,7 @@ import distsys.run.FaultModel.Failure;
 import distsys.run.search.OpenFaults.Open;
 import distsys.run.search.OpenFaults.Shape;
 import distsys.trace.Event;
+import distsys.trace.Kind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -46,6 +47,7 @@ final class Moves {
             }
             case SPLIT -> split();
             case DROP, HOLD, REPEAT -> List.of(intercept(move));
+            case HOLD_FIRST -> List.of(intercept(isFifo ? Move.HOLD : move));
             case CRASH -> crash(aim.node(draws, mortal));
             case REBOOT -> {
                 var crashes = new ArrayList<Open>();
@@ -69,7 +71,7 @@ final class Moves {
             case STALL -> {
                 List<Integer> rest = without(mortal, List.of(draws.pick(mortal)));
                 List<Integer> late = rest.isEmpty() || draws.chance(0.55)
-                        ? List.of(aim.node(draws, mortal)) : rest;
+                        ? List.of(aim.node(draws, mortal)) : draws.chance(0.5) ? mortal : rest;
                 yield List.of(faults.begin((at, until) -> new Fault.LateTimers(at, until, late)));
             }
             case HEAL -> {
@@ -134,10 +136,18 @@ final class Moves {
         Shape shape = switch (move) {
             case DROP -> (at, until) -> new Fault.Drop(at, until, from, to, type);
             case HOLD -> (at, until) -> new Fault.Hold(at, until, from, to, type);
+            case HOLD_FIRST -> (at, until) -> new Fault.HoldFirst(at, until, from, to, type);
             default -> (at, until) -> new Fault.Repeat(at, until, from, to, type);
         };
         Open fault = faults.begin(shape);
-        if (move == Move.DROP && draws.chance(0.3)) fault.messages = (int) logScale(draws, 1, 4);
+        if (move == Move.DROP && draws.chance(0.3)) {
+            fault.endAfter((int) logScale(draws, 1, 4), Kind.DROP);
+        }
+        // A stale message does most harm just before or just after a fresh one like it.
+        if ((move == Move.HOLD_FIRST || move == Move.REPEAT) && draws.chance(0.5)) {
+            fault.endAfter((int) logScale(draws, 1, 24),
+                    draws.chance(0.5) ? Kind.SEND : Kind.DELIVER);
+        }
         return fault;
     }
 

@@ -28,8 +28,8 @@ final class OpenFaults {
     static final class Open {
         final Fault fault;
         int endsAtMove = Integer.MAX_VALUE;
-        /** How many more messages it intercepts. */
-        int messages = Integer.MAX_VALUE;
+        private Kind counted;
+        private int messagesLeft = Integer.MAX_VALUE;
         private final int position;
         private Shape shape;
         private long endsAt = Long.MAX_VALUE;
@@ -39,6 +39,18 @@ final class OpenFaults {
             this.shape = shape;
             this.fault = fault;
             this.position = position;
+        }
+
+        /** It ends once this many of the messages that it matches have had such an event. */
+        void endAfter(int messages, Kind kind) {
+            messagesLeft = messages;
+            counted = kind;
+        }
+
+        /** Whether it keeps a message until later ones like it come, and so needs no other end. */
+        boolean isEndedByAnEcho() {
+            return counted != null
+                    && (fault instanceof Fault.HoldFirst || fault instanceof Fault.Repeat);
         }
     }
 
@@ -60,7 +72,7 @@ final class OpenFaults {
     Open begin(Shape shape) {
         Fault fault = shape.apply(Duration.ofNanos(nextInstant()), null);
         var one = new Open(shape, fault, isCrash(fault) ? crashes++ : NO_PLACE);
-        if (fault instanceof Fault.Hold) one.messages = MOST_HELD;
+        if (fault instanceof Fault.Hold) one.endAfter(MOST_HELD, Kind.SEND);
         run.begin(fault, one.position);
         all.add(one);
         open.add(one);
@@ -93,15 +105,13 @@ final class OpenFaults {
         return effects;
     }
 
-    /** Counts a send against the faults that will hold it, or a loss against those that drop it. */
+    /** Counts a message's event towards the ends of the faults that match it. */
     void count(Event e, String type) {
         for (Open one : open) {
-            boolean counts = e.kind() == Kind.SEND ? one.fault instanceof Fault.Hold
-                    : one.fault instanceof Fault.Drop;
-            if (counts && one.fault instanceof Fault.OnArrival some
+            if (one.counted == e.kind() && one.fault instanceof Fault.OnArrival some
                     && some.from().contains(e.from().index()) && some.to().contains(e.to().index())
                     && (some.type() == null || some.type().equals(type))) {
-                one.messages--;
+                one.messagesLeft--;
             }
         }
     }
@@ -136,7 +146,7 @@ final class OpenFaults {
     void endThoseDue(long now, int move) {
         for (int i = 0; i < open.size(); i++) {
             Open one = open.get(i);
-            if (one.endsAt <= now || one.endsAtMove <= move || one.messages <= 0) {
+            if (one.endsAt <= now || one.endsAtMove <= move || one.messagesLeft <= 0) {
                 end(open.get(i--));
             }
         }

@@ -59,6 +59,7 @@ final class Outages {
             case Fault.Cut f -> new Fault.Cut(at, until, f.from(), f.to(), f.oneWay());
             case Fault.Drop f -> new Fault.Drop(at, until, f.from(), f.to(), f.type());
             case Fault.Hold f -> new Fault.Hold(at, until, f.from(), f.to(), f.type());
+            case Fault.HoldFirst f -> new Fault.HoldFirst(at, until, f.from(), f.to(), f.type());
             case Fault.Repeat f -> new Fault.Repeat(at, until, f.from(), f.to(), f.type());
             case Fault.Crash f -> new Fault.Crash(at, until, f.node());
             case Fault.CrashInside f -> new Fault.CrashInside(at, until, f.node(), f.effects());

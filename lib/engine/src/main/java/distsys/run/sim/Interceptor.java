@@ -91,12 +91,22 @@ final class Interceptor {
         if (waitsItsTurn(item)) return true;
         for (Active one : active) {
             if (!matches(one.fault, item)) continue;
-            if (one.fault instanceof Fault.Hold) return one.kept.add(item);
-            if (one.fault instanceof Fault.Drop) {
-                item.way = Item.LOST;
-                return false;
+            switch (one.fault) {
+                case Fault.Hold _ -> {
+                    return one.kept.add(item);
+                }
+                case Fault.HoldFirst _ -> {
+                    if (one.kept.isEmpty()) return one.kept.add(item);
+                }
+                case Fault.Drop _ -> {
+                    item.way = Item.LOST;
+                    return false;
+                }
+                case Fault.Repeat _ -> {
+                    boolean hasRoom = one.kept.size() < Fault.Repeat.MOST;
+                    if (hasRoom) one.kept.add(item.copy(item.time, item.key));
+                }
             }
-            if (one.kept.size() < Fault.Repeat.MOST) one.kept.add(item.copy(item.time, item.key));
         }
         return false;
     }

@@ -51,6 +51,14 @@ public final class EventLog extends LazyList<Event> {
         return outline;
     }
 
+    /** The {@linkplain Event#type() type} of one of these events, if possible without its text. */
+    public static String typeOf(List<Event> events, int index) {
+        boolean isUnwritten = events instanceof EventLog log && log.values.get(index) != null
+                && log.events.get(index).payload().isEmpty();
+        return isUnwritten ? MessageTypes.of(((EventLog) events).values.get(index))
+                : events.get(index).type();
+    }
+
     /** The message, the timer's value or the log line of this event; null if it has none. */
     public Object value(int index) {
         return values.get(index);

@@ -43,7 +43,7 @@ public final class Injector<H extends Host> {
             case Fault.Straggler f -> during(f, nodes[f.node()], () -> { }, () -> { }); // the machine asks it: Fault.SlowsWork
             case Fault.LostMessage f -> { }                                             // the simulator counts the events
             case Fault.LoseOne _, Fault.DelayOne _, Fault.DuplicateOne _, Fault.CrashAtSend _ -> { }   // and the messages: sim.Picks
-            case Fault.Drop _, Fault.Hold _, Fault.Repeat _, Fault.LateTimers _ ->
+            case Fault.Drop _, Fault.Hold _, Fault.HoldFirst _, Fault.Repeat _, Fault.LateTimers _ ->
                     during(fault, null, () -> world.intercept(fault, true), () -> world.intercept(fault, false));
             case Fault.Weather f -> during(f, null, () -> links.worsen(f), () -> links.improve(f));
             case Fault.Crash f -> at(f, () -> world.crash(nodes[f.node()]), () -> world.restart(nodes[f.node()]));

@@ -5,6 +5,7 @@ import distsys.run.world.MessageTypes;
 import distsys.see.text.Words;
 import distsys.trace.Event;
 import distsys.trace.Kind;
+import distsys.trace.MessageText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -123,7 +124,7 @@ final class Narrator {
         };
     }
 
-    private static String fault(Event e) {
+    private String fault(Event e) {
         boolean begins = e.kind() == Kind.FAULT;
         String where = e.node() == null ? " in the network" : " at " + e.node().name();
         return switch (e.type()) {
@@ -131,6 +132,7 @@ final class Narrator {
             case "Lag" -> begins ? "The network began to delay some messages" : "The network stopped delaying new messages";
             case "Drop" -> "The network " + (begins ? "began to lose " : "stopped losing ") + messages(e);
             case "Hold" -> "The network " + (begins ? "began to hold back " : "released the held ") + messages(e);
+            case "HoldFirst" -> "The network " + (begins ? "began to hold back one of the " : "released one of the ") + messages(e);
             case "Repeat" -> "The network " + (begins ? "began to keep copies of " : "released its copies of ") + messages(e);
             case "LateTimers" -> begins ? "Some timers stopped firing" : "The late timers fired";
             case "Weather" -> begins ? "The network became unreliable" : "The network recovered";
@@ -138,9 +140,15 @@ final class Narrator {
         };
     }
 
-    private static String messages(Event fault) {
-        String type = fault.message().text("type");
-        return type.equals("null") || type.equals(MessageTypes.PLAIN) ? "messages on some links" : type + " messages";
+    /** Those that a {@code Fault.OnArrival} affects. */
+    private String messages(Event fault) {
+        MessageText text = fault.message();
+        boolean hasType = !text.text("type").equals("null") && !text.text("type").equals(MessageTypes.PLAIN);
+        return (hasType ? text.text("type") + " " : "") + "messages from " + named(text.list("from")) + " to " + named(text.list("to"));
+    }
+
+    private String named(List<String> indices) {
+        return some(indices.stream().map(index -> run.trace.nodes().get(Integer.parseInt(index)).name()).toList());
     }
 
     static String effectOf(String partition) {

@@ -175,6 +175,12 @@ class FaultSearchTest {
         assertEquals(List.of(0, 1, 2), run.node(1).heard);
     }
 
+    @Test void laterMessagesOvertakeTheFirstIfOnlyThatIsHeld() {
+        var hold = new Fault.HoldFirst(ms(0), ms(25), List.of(0), List.of(1), null);
+        Run<Counter> run = cluster(2, Counter::new).latency(constant(ms(10))).fault(hold).run();
+        assertEquals(List.of(1, 0, 2), run.node(1).heard);
+    }
+
     @Test void aLimitOnPatienceTakesAnOutageOfHours() {
         FaultSearch<Copier> search = search(GivesUp::new);
         assertTrue(search.run().trace().end() > Duration.ofHours(1).toNanos(), search::text);
