@@ -552,7 +552,7 @@ public final class Cluster<N extends Node<?>> {
     /** What a search has found, with room for its steps and, like the search, without probes. */
     Run<N> replay(FaultScript found, FaultModel model) {
         var claims = new Supervision<N>(List.of(), wanted.always(), List.of(), null);
-        return wanting(claims).seed(found.runSeed()).faults(found.faults()).events(settings.events() + found.steps())
+        return wanting(claims).seed(found.runSeed()).faults(found.plan()).events(settings.events() + found.steps())
                 .run(Duration.ofNanos(found.healed()).plus(model.recovery()));
     }
 

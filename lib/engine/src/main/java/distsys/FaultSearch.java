@@ -75,7 +75,7 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
 
     /** The faults that the failure needs, on the seed of its {@link #run}; else empty. */
     public List<Fault> faults() {
-        return failed() ? found.faults() : List.of();
+        return failed() ? found.plan() : List.of();
     }
 
     /**
@@ -137,8 +137,7 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
         String what = run().failed() ? run().failure()
                 : "“" + goal + "” did not come true " + limit;
         long end = run().failed() ? run().trace().end() : Long.MAX_VALUE;
-        List<String> told = FaultWords.of(faults().stream()
-                .filter(fault -> fault.at().toNanos() <= end).toList(), cluster.ids());
+        List<String> told = FaultWords.of(found, end, cluster.ids());
         return what + (told.isEmpty() ? "\nThat takes no fault at all."
                 : "\nThat takes " + Plural.of(told.size(), "fault") + ":\n  "
                 + String.join("\n  ", told));

@@ -44,7 +44,7 @@ public final class FaultModel extends Copyable<FaultModel> {
     private Set<Failure> failures = Collections.unmodifiableSet(EnumSet.allOf(Failure.class));
     private Duration longest = Duration.ofHours(3), recovery = Duration.ofSeconds(10);
     private Duration timeout;
-    private int client = -1;
+    private int client = -1, spare;
 
     private FaultModel(List<Integer> nodes) {
         network = nodes;
@@ -94,6 +94,17 @@ public final class FaultModel extends Copyable<FaultModel> {
         return with(copy -> copy.timeout = positive(time));
     }
 
+    /**
+     * The system must also recover if up to this many nodes crash for good as the other faults end,
+     * which they do in some runs. That needs no {@link Failure#CRASH}.
+     *
+     * @throws IllegalArgumentException if the number is negative
+     */
+    public FaultModel surviving(int losses) {
+        if (losses < 0) throw new IllegalArgumentException("a number of nodes, not " + losses);
+        return with(copy -> copy.spare = losses);
+    }
+
     /** The search tells this client when to send requests, so that it can aim them like faults. */
     public FaultModel cueing(int node) {
         return with(copy -> copy.client = node);
@@ -129,6 +140,11 @@ public final class FaultModel extends Copyable<FaultModel> {
     /** Null if it is not known. */
     public Duration timeout() {
         return timeout;
+    }
+
+    /** How many nodes may crash for good. */
+    public int spare() {
+        return spare;
     }
 
     /** The node that gets cues; -1 if none does. */

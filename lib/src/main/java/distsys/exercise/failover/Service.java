@@ -12,8 +12,10 @@ import distsys.algo.failover.Server;
 import distsys.exercise.Find;
 import distsys.exercise.failover.Plan.Outage;
 import distsys.judge.grade.Trial;
+import distsys.model.Draws;
 import distsys.model.Node;
 import distsys.run.Distribution;
+import distsys.run.Fault;
 import distsys.run.FaultModel;
 import distsys.run.Outcome;
 import distsys.run.Settings;
@@ -47,6 +49,8 @@ final class Service {
     private static final String LEADS = "leads epoch ";
     /** Enough for the longest run, even if the controller sends fences after every heartbeat. */
     private static final int EVENTS = 200_000;
+    /** In milliseconds. */
+    private static final int SLOWEST = 750;
 
     private static final Distribution LATENCY = Distribution.uniform(ms(1), ms(10));
     /** After the search's last fault: by then any failover that it causes has begun, and by then the service must be back. */
@@ -104,8 +108,14 @@ final class Service {
             if (e.to().index() == CUSTOMER) isServed[0] = isSettled;
             return isSettled && isServed[0] && e.node().index() == CUSTOMER;        // by its next write, the reply has arrived
         });
-        Duration every = ms(trial.draws(0).pick(List.of(50, 100, 150)));
-        var run = new Service(trial.run(trial.settings().withLatency(LATENCY), nodes(trial, every)), List.of());
+        Draws draws = trial.draws(0);
+        Duration every = ms(draws.pick(List.of(50, 100, 150)));
+        Settings settings = trial.settings().withLatency(LATENCY);
+        if (draws.chance(0.15)) {
+            // Replies stay slow even after the faults, but leave time to finish within a second.
+            settings = settings.withFaults(List.of(new Fault.Late(Duration.ZERO, null, "Fenced", ms(50 + draws.nextInt(SLOWEST)))));
+        }
+        var run = new Service(trial.run(settings, nodes(trial, every)), List.of());
         run.healed = trial.healed();
         return run;
     }

@@ -56,7 +56,7 @@ final class StoreSearch {
         boolean stutters = draws.chance(0.6);
         var customers = new ArrayList<Customer>();
         FaultModel model = FaultModel.among(draws.chance(0.5) ? servers : servers + count)
-                .crashing(IntStream.range(0, servers).boxed().toList())
+                .crashing(IntStream.range(0, servers).boxed().toList()).surviving((servers - 1) / 2)
                 .timingOutAfter(ELECTION_TIMEOUT).lastingAtMost(LONGEST).recoveringWithin(RECOVERY);
         trial.underFaults(model)
                 .endingWhen(Kind.FIRE, _ -> customers.stream().allMatch(Customer::isServed));
@@ -73,6 +73,7 @@ final class StoreSearch {
     /** The customers hardly pause until this time, and each ends with a read. */
     static List<List<Errand>> load(Draws draws, int customers, boolean sharesKeys, Duration until) {
         var errands = new ArrayList<List<Errand>>();
+        double puts = draws.chance(0.75) ? 0.15 : 0.7;
         for (int customer = 0; customer < customers; customer++) {
             var mine = new ArrayList<Errand>();
             int pause = draws.pick(List.of(40, 150, 400));
@@ -80,7 +81,9 @@ final class StoreSearch {
                     at = at.plusMillis(draws.nextInt(pause))) {
                 String key = Serving.key(sharesKeys ? draws.nextInt(2) : customer);
                 String text = Serving.key(customer) + mine.size();
-                Call write = draws.chance(0.15) ? new Put(key, text) : new Append(key, text);
+                // Some writes change nothing.
+                Call write = !draws.chance(puts) ? new Append(key, text)
+                        : new Put(key, draws.chance(0.5) ? text : draws.pick(List.of("", "on")));
                 mine.add(new Errand(at, draws.chance(0.45) ? new Get(key) : write));
             }
             mine.add(new Errand(until, new Get(Serving.key(sharesKeys ? 0 : customer))));

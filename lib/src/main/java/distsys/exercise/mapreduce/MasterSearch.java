@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  *
  * @param deadline     by when the job must be finished
  * @param isFair       whether the run keeps the lab's promises
- * @param hasStraggler whether a worker is slow for a while
+ * @param hasStraggler whether some workers are slow for a while
  */
 record MasterSearch(Shift shift, Duration deadline, boolean isFair, boolean hasStraggler) {
 
@@ -35,8 +35,12 @@ record MasterSearch(Shift shift, Duration deadline, boolean isFair, boolean hasS
         for (int worker = FIRST; worker < FIRST + workers; worker++) {
             if (draws.chance(0.3)) faults.add(cut(draws, worker));
         }
-        boolean hasStraggler = draws.chance(0.4);
-        if (hasStraggler) faults.add(straggler(draws, FIRST + draws.nextInt(workers)));
+        boolean hasStraggler = draws.chance(0.5), areAllSlow = draws.chance(0.5);
+        int slowest = FIRST + draws.nextInt(workers);
+        for (int worker = FIRST; hasStraggler && worker < FIRST + workers; worker++) {
+            // Then tasks outlast cuts, and faults find their backups running.
+            if (areAllSlow || worker == slowest) faults.add(straggler(draws, worker));
+        }
         // Tasks take some seconds, so that faults find them running.
         var plan = new Plan(workers, Plan.input(maps, (100 + draws.nextInt(200)) / maps),
                 1 + draws.nextInt(3), faults);
@@ -60,7 +64,7 @@ record MasterSearch(Shift shift, Duration deadline, boolean isFair, boolean hasS
 
     private static Fault straggler(Draws draws, int worker) {
         Duration at = Duration.ofMillis(draws.chance(0.5) ? 0 : draws.nextInt(20_000));
-        return new Fault.Straggler(at, at.plusSeconds(60), worker, 5 + draws.nextInt(55));
+        return new Fault.Straggler(at, at.plusSeconds(90), worker, 5 + draws.nextInt(55));
     }
 
     /** The search does that to skip time, but the lab's master never fails. */

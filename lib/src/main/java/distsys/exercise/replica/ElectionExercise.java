@@ -121,7 +121,7 @@ public final class ElectionExercise implements LabPart {
     }
 
     @Override public Search<?, ?> search() {
-        return Search.of(RaftSearch::elections).steps(50_000).checking("oneLeader", RaftSearch::electsOne)
+        return Search.of(RaftSearch::elections).steps(80_000).checking("oneLeader", RaftSearch::electsOne)
                 .checking("soon", RaftSearch::hasALeader);
     }
 

@@ -19,7 +19,6 @@ import distsys.trace.Kind;
 import distsys.trace.Times;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -41,7 +40,7 @@ final class RaftSearch {
 
     final Seen run;
     private final Trial<Node<?>> trial;
-    private final Duration healed;
+    private final Duration healed, recovery;
     private final int size;
     private final Draws draws;
     /** The latest winner last. */
@@ -58,11 +57,14 @@ final class RaftSearch {
     private RaftSearch(Trial<Node<?>> trial, boolean notes, boolean restarts) {
         this.trial = trial;
         draws = trial.draws(0);
-        // Three servers show most bugs, in half as many steps.
-        size = draws.chance(0.6) ? 3 : trial.size();
+        // Three servers show most bugs in logs, in half as many steps. Elections often need five.
+        size = draws.chance(notes ? 0.6 : 0.2) ? 3 : trial.size();
         reached = new int[size];
+        boolean mayDie = notes || draws.chance(0.5);
+        // A bare majority has more split votes.
+        recovery = notes ? RECOVERY : ELECTION.multipliedBy(mayDie ? 2 : 1);
         FaultModel model = FaultModel.among(size).cueing(size).timingOutAfter(TIMEOUT)
-                .recoveringWithin(notes ? RECOVERY : ELECTION);
+                .surviving(mayDie ? (size - 1) / 2 : 0).recoveringWithin(recovery);
         trial.underFaults(restarts ? model : model.only(LOSS, DELAY, DUPLICATION, PAUSE))
                 .endingWhen(Kind.LOG, e -> notes ? hasRecovered(e) : isHealed && Seen.term(e) > 0);
         var interview = new Interview(trial, size,
@@ -123,7 +125,13 @@ final class RaftSearch {
         if (goal == null && !fresh.isEmpty() && fresh.contains(Seen.committedCommand(line))) {
             goal = line;
         }
-        return goal != null && Arrays.stream(reached).allMatch(i -> i >= Seen.committedIndex(goal));
+        return goal != null && behind() < 0;
+    }
+
+    /** A live server that has not reached the goal; -1 if there is none. */
+    private int behind() {
+        return IntStream.range(0, size).filter(server -> !trial.isDead(server)
+                && reached[server] < Seen.committedIndex(goal)).findFirst().orElse(-1);
     }
 
     /** No term has two leaders, or could have had. */
@@ -145,12 +153,10 @@ final class RaftSearch {
         }
     }
 
-    /** A note is committed on every server. */
+    /** A note is committed on every live server. */
     void commitsAgain() {
         long end = run.trace().end();
-        int behind = goal == null ? -1 : IntStream.range(0, size)
-                .filter(server -> reached[server] < Seen.committedIndex(goal)).findFirst()
-                .orElse(-1);
+        int behind = goal == null ? -1 : behind();
         if (goal != null && behind < 0) return;
         // Ticks may use up the run's events, which breaks no rule. An endless exchange does.
         if (run.isEndless() && run.sent(healed).size() < FLOOD) return;
@@ -181,7 +187,7 @@ final class RaftSearch {
         if (last != null && lately.stream().anyMatch(e -> e.from().equals(last.who()))) return;
         throw new Stories(run)
                 .noWinner(late("no-leader", "Nobody leads.", "no server won an election"),
-                healed.toNanos(), healed.plus(ELECTION).toNanos());
+                healed.toNanos(), healed.plus(recovery).toNanos());
     }
 
     private Violation late(String id, String headline, String what) {

@@ -42,6 +42,8 @@ final class Day {
     int groups;
     /** How many things each customer buys, and how many reads the reporter sends. */
     int purchases = 2, reads = 4;
+    /** Microseconds: the reporter reads at times up to this far ahead, and about six times in this long. */
+    int horizon = 12_000;
     /** No two clocks differ by more, and every leader knows it: 2ε. */
     Duration apart;
     /** When the clients begin. */
@@ -76,7 +78,8 @@ final class Day {
     Day(Draws draws) {
         isOrdinary = false;
         groups = 2 + draws.nextInt(3);
-        apart = Duration.ofMillis(draws.pick(List.of(1, 3, 8)));
+        apart = Duration.ofMillis(draws.pick(List.of(1, 3, 8, 30)));
+        horizon = Math.max(horizon, 2_000 * (int) apart.toMillis());
         opens = apart.plus(MICROSECOND);
         purchases = 2 + draws.nextInt(5);
         reads = 4 * purchases;

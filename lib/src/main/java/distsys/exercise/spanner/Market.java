@@ -120,13 +120,14 @@ final class Market {
     private static final class Reporter extends Node<Object> {
         record Next() {}
 
-        private final int groups;
+        private final int groups, horizon;
         private final Duration opens;
         private int left;
 
         Reporter(Day day) {
             groups = day.groups;
             opens = day.opens;
+            horizon = day.horizon;
             left = day.reads;
         }
 
@@ -136,9 +137,9 @@ final class Market {
 
         @Override protected void receive(NodeId from, Object message) {
             if (!(message instanceof Next)) return;
-            long at = trueTime().earliest().toNanos() / 1_000 + random().nextInt(12_000);
+            long at = trueTime().earliest().toNanos() / 1_000 + random().nextInt(horizon);
             send(members().get(random().nextInt(groups)), new ReadAt(at));
-            if (--left > 0) after(random().exponential(Duration.ofMillis(2)), new Next());
+            if (--left > 0) after(random().exponential(Duration.ofNanos(horizon * 1_000L / 6)), new Next());
         }
     }
 

@@ -1,6 +1,5 @@
 package distsys.judge.grade;
 
-import distsys.run.Fault;
 import distsys.run.search.FaultScript;
 import distsys.run.search.FaultSource;
 import distsys.run.search.FaultWords;
@@ -186,9 +185,7 @@ final class SearchCheck<T, R> implements Consumer<Trial<T>> {
     private static Violation told(Violation broken, FaultScript script) {
         Trace trace = broken.trace();
         if (trace == null) return broken;
-        List<Fault> faults = script.faults().stream()
-                .filter(fault -> fault.at().toNanos() <= trace.end()).toList();
-        List<String> sentences = FaultWords.of(faults, trace.nodes());
+        List<String> sentences = FaultWords.of(script, trace.end(), trace.nodes());
         if (sentences.isEmpty()) return broken;
         String count = "The check's fault search found this run by injecting "
                 + Plural.of(sentences.size(), "fault");

@@ -220,7 +220,12 @@ public final class Trial<T> {
 
     /** After that run: the faults that the search added to it. */
     public List<Fault> faults() {
-        return searched().source.script().faults();
+        return searched().source.script().plan();
+    }
+
+    /** Whether the search crashes this node for good. That is known as soon as {@link #healed} is. */
+    public boolean isDead(int node) {
+        return searched().source.dead().contains(node);
     }
 
     SearchedRun searched() {

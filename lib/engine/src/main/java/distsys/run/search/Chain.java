@@ -36,6 +36,7 @@ final class Chain implements FaultSource {
     private final Keyed draws;
     private final long seed, longSteps;
     private final List<Long> requests = new ArrayList<>();
+    private List<Integer> dead = List.of();
     private boolean isFifo;
     private Controls run;
     private FaultModel model;
@@ -219,12 +220,20 @@ final class Chain implements FaultSource {
         faults.endAll();
         healed = faults.healed();
         stepsToHeal = run.steps();
+        if (moves != null) dead = moves.victims();
+        for (int i = 0; i < dead.size(); i++) {
+            run.begin(FaultScript.death(dead.get(i), healed), faults.size() + i);
+        }
         FaultScript.announce(run, model, healed);
         run.wakeAt(healed + model.recovery().toNanos() + 1);
     }
 
     @Override public long healed() {
         return healed;
+    }
+
+    @Override public List<Integer> dead() {
+        return dead;
     }
 
     /** Whether the program finished before the chain did. */
@@ -240,6 +249,6 @@ final class Chain implements FaultSource {
     /** If a handler has ended the run, the faults end there. */
     @Override public FaultScript script() {
         if (phase != Phase.HEALED) heal();
-        return new FaultScript(seed, seed, faults.plan(), requests, healed, stepsToHeal);
+        return new FaultScript(seed, seed, faults.plan(), dead, requests, healed, stepsToHeal);
     }
 }

@@ -7,6 +7,7 @@ import distsys.run.Settings;
 import distsys.run.sim.Controls;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A run of the search, with everything at fixed times, in nanoseconds.
@@ -16,23 +17,35 @@ import java.util.List;
  * @param faults   all of which end. The crashes come first: what a restarted node draws depends on
  *                 its crash's place in the plan, so that must not move when other faults are
  *                 removed
+ * @param dead     the nodes that crash for good when the recovery begins
  * @param requests when the client is cued
  * @param healed   when the recovery begins
  * @param steps    how many the run had taken by then
  */
-public record FaultScript(long seed, long runSeed, List<Fault> faults, List<Long> requests,
-                          long healed, long steps) implements FaultSource {
+public record FaultScript(long seed, long runSeed, List<Fault> faults, List<Integer> dead,
+                          List<Long> requests, long healed, long steps) implements FaultSource {
 
     /** A step records its own event and what its handler does. */
     private static final int EVENTS_PER_STEP = 8;
 
     public FaultScript {
         faults = List.copyOf(faults);
+        dead = List.copyOf(dead);
         requests = List.copyOf(requests);
     }
 
+    /** The faults, followed by the crashes of the dead. */
+    public List<Fault> plan() {
+        return Stream.concat(faults.stream(), dead.stream().map(node -> death(node, healed)))
+                .toList();
+    }
+
+    static Fault death(int node, long time) {
+        return new Fault.Crash(Duration.ofNanos(time), null, node);
+    }
+
     @Override public Settings applyTo(Settings own, FaultModel model) {
-        return withRoom(own, steps).withSeed(runSeed).withMore(faults)
+        return withRoom(own, steps).withSeed(runSeed).withMore(plan())
                 .withUntil(Duration.ofNanos(healed).plus(model.recovery()));
     }
 

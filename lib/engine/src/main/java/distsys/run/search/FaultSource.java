@@ -3,6 +3,7 @@ package distsys.run.search;
 import distsys.run.FaultModel;
 import distsys.run.Settings;
 import distsys.run.sim.Controls;
+import java.util.List;
 
 /**
  * Gives one simulation its faults, and ends it once the system has recovered or run out of time.
@@ -39,6 +40,9 @@ public interface FaultSource {
 
     /** When the last fault ends, in nanoseconds; {@link #UNKNOWN} until that is known. */
     long healed();
+
+    /** The nodes that crash for good at that time; none until it is known. */
+    List<Integer> dead();
 
     /** What has happened in the run, once that is over. */
     FaultScript script();

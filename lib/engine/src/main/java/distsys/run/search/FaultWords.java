@@ -5,6 +5,7 @@ import distsys.run.Fault;
 import distsys.run.world.MessageTypes;
 import distsys.trace.Times;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Tells the faults of a {@link FaultScript} in words. */
@@ -16,10 +17,19 @@ public final class FaultWords {
         this.ids = ids;
     }
 
-    /** A sentence for each fault, in order. Those that happen together count as one. */
-    public static List<String> of(List<Fault> faults, List<NodeId> ids) {
+    /**
+     * A sentence for each fault, in order. Those that happen together count as one.
+     *
+     * @param end faults that begin after this many nanoseconds are left out
+     */
+    public static List<String> of(FaultScript script, long end, List<NodeId> ids) {
         var words = new FaultWords(ids);
-        return Outages.of(faults).stream().map(words::sentence).toList();
+        List<Fault> begun = script.faults().stream().filter(f -> f.at().toNanos() <= end).toList();
+        var all = new ArrayList<>(Outages.of(begun).stream().map(words::sentence).toList());
+        if (script.dead().isEmpty() || script.healed() > end) return all;
+        all.add("At " + time(Duration.ofNanos(script.healed())) + ", " + words.names(script.dead())
+                + " crashed for good.");
+        return all;
     }
 
     private String sentence(List<Fault> together) {

@@ -82,6 +82,15 @@ final class Moves {
         };
     }
 
+    /** The nodes that crash for good in the end: mostly none, or else as many as may. */
+    List<Integer> victims() {
+        int most = Math.min(model.spare(), model.mortal().size());
+        if (most == 0 || !draws.chance(0.4)) return List.of();
+        var order = new ArrayList<>(draws.shuffled(model.mortal()));
+        Collections.swap(order, 0, order.indexOf(aim.node(draws, model.mortal())));
+        return order.stream().limit(draws.chance(0.8) ? most : 1).sorted().toList();
+    }
+
     private List<Open> isolate(int node) {
         return separate(List.of(node), without(network, List.of(node)), draws.chance(0.3));
     }

@@ -152,6 +152,11 @@ final class OpenFaults {
         }
     }
 
+    /** How many have begun. */
+    int size() {
+        return all.size();
+    }
+
     /** Those that have not ended. */
     List<Open> open() {
         return open;

@@ -42,6 +42,7 @@ public final class ScriptShrinker {
     public static FaultScript shrink(FaultScript failing, Duration longest,
                                      Function<FaultScript, Replayed> replay) {
         var shrinker = new ScriptShrinker(failing, longest, replay);
+        shrinker.spareTheDead();
         shrinker.healEarlier();
         FaultScript before;
         do {
@@ -52,6 +53,7 @@ public final class ScriptShrinker {
             shrinker.healEarlier();
         } while (size(shrinker.best) < size(before));
         shrinker.removeFaults();
+        shrinker.spareTheDead();
         shrinker.shortenOutages();
         return shrinker.best;
     }
@@ -108,7 +110,7 @@ public final class ScriptShrinker {
                     .toList();
             for (int other = 1; other <= OTHER_SEEDS; other++) {
                 var reseeded = new FaultScript(best.seed(), best.runSeed() + other, late,
-                        best.requests(), best.healed(), best.steps());
+                        best.dead(), best.requests(), best.healed(), best.steps());
                 if (accepts(reseeded)) return;
             }
         }
@@ -117,6 +119,12 @@ public final class ScriptShrinker {
     private void removeFaults() {
         if (best.faults().isEmpty()) return;
         Minimal.of(best.faults(), some -> accepts(with(some, best.requests())));
+    }
+
+    private void spareTheDead() {
+        if (best.dead().isEmpty()) return;
+        Minimal.of(best.dead(), some -> accepts(new FaultScript(best.seed(), best.runSeed(),
+                best.faults(), some, best.requests(), best.healed(), best.steps())));
     }
 
     private void removeRequests() {
@@ -139,7 +147,8 @@ public final class ScriptShrinker {
                 .map(f -> f.until().compareTo(end) > 0 ? Outages.during(f, f.at(), end) : f)
                 .toList();
         List<Long> requests = best.requests().stream().filter(at -> at < time).toList();
-        return new FaultScript(best.seed(), best.runSeed(), faults, requests, time, best.steps());
+        return new FaultScript(best.seed(), best.runSeed(), faults, best.dead(), requests, time,
+                best.steps());
     }
 
     /** A reader would take a fault's whole length to matter. */
@@ -159,7 +168,7 @@ public final class ScriptShrinker {
     }
 
     private FaultScript with(List<Fault> faults, List<Long> requests) {
-        return new FaultScript(best.seed(), best.runSeed(), faults, requests, best.healed(),
-                best.steps());
+        return new FaultScript(best.seed(), best.runSeed(), faults, best.dead(), requests,
+                best.healed(), best.steps());
     }
 }
