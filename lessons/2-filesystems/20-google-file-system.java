@@ -392,7 +392,8 @@ leaseBars(leased)                                        // draws each lease as 
 // ### Stage 4: the lease
 //
 // `leads(chunk)` says whether you hold a valid lease on the chunk. If you don't when a request arrives, write nothing, forward nothing and
-// answer `Failed(data)`, even if the chunk is full. An append that began under the lease finishes as usual.
+// answer `Failed(data)`, even if the chunk is full. An append that began under the lease finishes as usual. A secondary
+// that has heard of a newer lease refuses it, just as if its disk had.
 
 // %%
 grade("20-append", MyPrimary.class)

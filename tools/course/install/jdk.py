@@ -15,6 +15,9 @@ from ..base.paths import COMMAND, ROOT
 NEEDED = 25
 # For a JVM that runs much code, each part briefly: the optimizing compiler would use more of the two cores than it saves.
 SHORT_LIVED = "-XX:TieredStopAtLevel=1"
+#: For work of a few seconds, during which the optimizing compiler would take half of the time: docs/fault-search.md. The flags are in
+#: https://docs.oracle.com/en/java/javase/25/docs/specs/man/java.html#advanced-jit-compiler-options-for-java
+LESS_INLINING = ("-XX:FreqInlineSize=100", "-XX:InlineSmallCode=1000")
 HUGE_PAGES = Path("/sys/kernel/mm/transparent_hugepage/enabled")  # Linux only
 OWN = ROOT / ".course" / "jdk"  # what ./course setup --fetch-jdk has fetched, for all courses
 REMEDY = (f"install one (Temurin {NEEDED}: https://adoptium.net) or set DISTSYS_JAVA_HOME to its folder, then run this again.")

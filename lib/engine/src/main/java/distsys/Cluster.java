@@ -563,7 +563,12 @@ public final class Cluster<N extends Node<?>> {
         var simulation = new Simulation<N>(faults.applyTo(own, model), ids(), factories, claims);
         var controls = new Controls(simulation);
         controls.deferText();
-        faults.attach(controls, model, isHealed -> isHealed && isMet.test(Controls.instances(simulation)));
+        faults.attach(controls, model, isHealed -> {
+            if (!isHealed) return false;
+            var survivors = new ArrayList<>(Controls.instances(simulation));
+            for (int dead : faults.dead().reversed()) survivors.remove(dead);
+            return isMet.test(survivors);
+        });
         return outcome(simulation);
     }
 

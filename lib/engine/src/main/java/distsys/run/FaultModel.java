@@ -44,7 +44,7 @@ public final class FaultModel extends Copyable<FaultModel> {
     private Set<Failure> failures = Collections.unmodifiableSet(EnumSet.allOf(Failure.class));
     private Duration longest = Duration.ofHours(3), recovery = Duration.ofSeconds(10);
     private Duration timeout;
-    private int client = -1, spare;
+    private int client = -1, mostDead;
 
     private FaultModel(List<Integer> nodes) {
         network = nodes;
@@ -95,14 +95,15 @@ public final class FaultModel extends Copyable<FaultModel> {
     }
 
     /**
-     * The system must also recover if up to this many nodes crash for good as the other faults end,
-     * which they do in some runs. That needs no {@link Failure#CRASH}.
+     * In some runs, up to this many nodes crash for good when the other faults end, and the system
+     * must recover without them. That needs no {@link Failure#CRASH}. A search's goal is then given
+     * only the survivors.
      *
      * @throws IllegalArgumentException if the number is negative
      */
     public FaultModel surviving(int losses) {
         if (losses < 0) throw new IllegalArgumentException("a number of nodes, not " + losses);
-        return with(copy -> copy.spare = losses);
+        return with(copy -> copy.mostDead = losses);
     }
 
     /** The search tells this client when to send requests, so that it can aim them like faults. */
@@ -143,8 +144,8 @@ public final class FaultModel extends Copyable<FaultModel> {
     }
 
     /** How many nodes may crash for good. */
-    public int spare() {
-        return spare;
+    public int mostDead() {
+        return mostDead;
     }
 
     /** The node that gets cues; -1 if none does. */

@@ -295,7 +295,7 @@ public final class FailoverExercise implements Exercise {
     static Violation notReplaced(Service run, Lead old, Outage outage) {
         int primary = old == null ? 1 : old.server();
         Violation found = broken("primary-not-replaced", "The primary is not replaced.",
-                "n" + primary + " was the primary, and " + outage.what() + ".")
+                "n" + primary + " was the primary, and " + outage.what() + "." + run.slowReplies)
                 .expected("a new primary by " + Times.text(Plan.ms(outage.deadline())), "none").in(run.trace);
         return new Causes(run).ofDelay(found, old, outage);
     }
@@ -311,7 +311,8 @@ public final class FailoverExercise implements Exercise {
         Violation found = broken("writes-no-longer-acknowledged", "Writes are no longer acknowledged.",
                 "The customer kept writing until " + Times.text(run.trace.end())
                 + ", and at least two servers could reach each other and the controller. But "
-                + (last == 0 ? "no write was acknowledged." : "the last acknowledgement came at " + Times.text(last) + "."))
+                + (last == 0 ? "no write was acknowledged." : "the last acknowledgement came at " + Times.text(last) + ".")
+                + run.slowReplies)
                 .expected("a primary that can acknowledge writes", "none").in(run.trace);
         throw new Causes(run).ofStandstill(found);
     }

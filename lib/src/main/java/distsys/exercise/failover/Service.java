@@ -22,6 +22,7 @@ import distsys.run.Settings;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.LogLine;
+import distsys.trace.Times;
 import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,8 +50,8 @@ final class Service {
     private static final String LEADS = "leads epoch ";
     /** Enough for the longest run, even if the controller sends fences after every heartbeat. */
     private static final int EVENTS = 200_000;
-    /** In milliseconds. */
-    private static final int SLOWEST = 750;
+    /** In milliseconds. Such replies leave time to finish a failover within a second. */
+    private static final int SLOWEST_REPLY = 800;
 
     private static final Distribution LATENCY = Distribution.uniform(ms(1), ms(10));
     /** After the search's last fault: by then any failover that it causes has begun, and by then the service must be back. */
@@ -59,6 +60,8 @@ final class Service {
     final Trace trace;
     /** When the search's last fault ended; null in a scripted run. */
     Duration healed;
+    /** A sentence for a report, after a space; empty unless replies stay slow even after the faults. */
+    String slowReplies = "";
     /** Each server and epoch once: a controller may repeat a promotion. */
     final List<Lead> leads = new ArrayList<>();
     final List<Outage> outages;
@@ -110,12 +113,11 @@ final class Service {
         });
         Draws draws = trial.draws(0);
         Duration every = ms(draws.pick(List.of(50, 100, 150)));
+        Duration delay = draws.chance(0.15) ? ms(SLOWEST_REPLY - draws.nextInt(SLOWEST_REPLY - 50)) : null;
         Settings settings = trial.settings().withLatency(LATENCY);
-        if (draws.chance(0.15)) {
-            // Replies stay slow even after the faults, but leave time to finish within a second.
-            settings = settings.withFaults(List.of(new Fault.Late(Duration.ZERO, null, "Fenced", ms(50 + draws.nextInt(SLOWEST)))));
-        }
+        if (delay != null) settings = settings.withFaults(List.of(new Fault.Late(Duration.ZERO, null, "Fenced", delay)));
         var run = new Service(trial.run(settings, nodes(trial, every)), List.of());
+        if (delay != null) run.slowReplies = " Throughout this run, each reply to a fence was " + Times.text(delay) + " late.";
         run.healed = trial.healed();
         return run;
     }

@@ -63,7 +63,7 @@ import org.junit.jupiter.api.Order;
         task = "Any of the three disks may refuse a write. Then answer `Failed` instead of `Done`, exactly once. Undo nothing, and treat "
                 + "a retry like a new record.",
         calls = {"put(chunk, offset, data): returns false if your disk refuses",
-                "stored(mutation, ok): ok is false if that secondary's disk refused",
+                "stored(mutation, ok): ok is false if that secondary refused",
                 "send(client, new Failed(data)): tells the client to retry"},
         rules = {@Rule(value = "If your own disk refuses, the answer is Failed", mutant = "IgnoresOwnDisk"),
                 @Rule(value = "If a secondary's disk refuses, the answer is Failed", mutant = "Silent"),
@@ -140,8 +140,8 @@ public final class AppendExercise implements Exercise {
             @Rule(value = "Failed(data) if one of the disks refused", mutant = "Silent")},
             hints = {
                 "Follow this attempt through append(…) and stored(…). Where is its client answered, and how often?",
-                "Each attempt gets one answer, and many can be in progress. Failed is only for no lease on arrival, or a disk that "
-                        + "refused.",
+                "Each attempt gets one answer, and many can be in progress. Failed is only for no lease on arrival, or a write that "
+                        + "was refused.",
                 "Keep an Open under the Mutation that forward(…) returns. On the second stored(…), remove it and send Done if both were "
                         + "ok, else Failed. All other paths of append(…) answer immediately."})
     @DisplayName("Each append gets one answer: Done if the record fits and all disks write")
@@ -315,10 +315,10 @@ public final class AppendExercise implements Exercise {
                         .expected("an append", "NextChunk");
                 throw new AppendStory(run.trace, a).tell(wrong);
             }
-            if (run.mayHaveRefusedPadding(a.chunk())) continue;
             for (NodeId replica : run.replicas()) {
                 int length = run.at(replica, a.chunk(), run.settled(sent)).length();
                 if (length == Chunk.BLOCKS || run.refuses(replica, Duration.ZERO, run.settled(sent))) continue;
+                if (run.hasRefused(replica, a.chunk())) continue;
                 if (run.refuses(a.primary(), Duration.ZERO, sent)) continue;        // then it may leave the others alone, too
                 var wrong = broken("replica-not-padded", "A replica was not padded.",
                         a.primary() + " said NextChunk at " + Times.text(sent) + ". After its messages had arrived, "

@@ -53,7 +53,8 @@ final class AppendStory {
     }
 
     static Violation withoutLease(Violation wrong, Trace trace, Wrote write) {
-        Event expiry = Find.last(trace.events(), e -> e.seq() < write.event().seq() && isExpiry(e, write.chunk()));
+        Event expiry = Find.last(trace.events(),
+                e -> e.seq() < write.event().seq() && write.node().equals(e.node()) && isExpiry(e, write.chunk()));
         return wrong.because(expiry, "The lease on chunk " + write.chunk() + " expired here.")
                 .because(write.event(), "A chunkserver without the lease ordered this write.");
     }

@@ -8,6 +8,7 @@ import distsys.algo.gfs.Primary.Done;
 import distsys.algo.gfs.Primary.Failed;
 import distsys.algo.gfs.Primary.Lease;
 import distsys.algo.gfs.Primary.NextChunk;
+import distsys.exercise.Find;
 import distsys.judge.grade.Trial;
 import distsys.model.Keyed;
 import distsys.model.Node;
@@ -43,7 +44,7 @@ final class Appends {
     private static final int CHUNKS = 30;
     /** The number of the first chunk in half of the runs; it is 0 in the others. */
     private static final int LARGE = 1_000;
-    /** Between two leases lies more time than any message takes. */
+    /** Between two leases lies more time than any message takes, unless the search holds it up. */
     private static final Duration GAP = Duration.ofMillis(20);
     private static final Duration END = Duration.ofSeconds(3);
     /** A message and its answer take no longer, with the least that a run waits, unless the search holds them up. */
@@ -387,10 +388,10 @@ final class Appends {
         return isSearched && version(attempt.chunk, by) > version(attempt.chunk, came(attempt));
     }
 
-    /** The same for padding, which a client that is sent on to the next chunk need not have caused itself. */
-    boolean mayHaveRefusedPadding(int chunk) {
-        return isSearched && writes.stream().anyMatch(w -> w.orders && w.chunk == chunk && w.offset + w.data.blocks() == Chunk.BLOCKS
-                && version(chunk, end) > version(chunk, Duration.ofNanos(w.event.time())));
+    /** Whether this secondary has refused a mutation of the chunk in a searched run, where a newer lease can be the reason. */
+    boolean hasRefused(NodeId replica, int chunk) {
+        return isSearched && Find.first(trace, e -> e.kind() == Kind.SEND && e.node().equals(replica) && e.type().equals("Stored")
+                && e.payload().contains("chunk=" + chunk + ",") && e.payload().endsWith("ok=false)")) != null;
     }
 
     private long version(int chunk, Duration time) {

@@ -185,7 +185,8 @@ final class Claims {
             if (customer.isServed()) continue;
             if (customer.told().isEmpty()) throw new IllegalStateException("a customer has asked for nothing");
             Told open = customer.told().getLast();
-            String calm = run.setting().isEmpty() ? "All faults were over by " + at(run.healed()) : run.setting() + "A majority was up";
+            String calm = run.setting().isEmpty() ? "A majority could talk from " + at(run.healed()) + " on"
+                    : run.setting() + "A majority was up";
             Violation wrong = broken("client-waits-forever", "A client waits forever.",
                     "It sent " + Customer.words(open.what()) + " at " + at(open.asked())
                     + ", and kept asking one server after another. " + calm + ", but at "

@@ -5,6 +5,7 @@ import static distsys.exercise.kv.Requests.index;
 import static distsys.exercise.kv.Requests.isCopy;
 import static distsys.exercise.kv.Requests.isReply;
 
+import distsys.algo.replica.Calls.Call;
 import distsys.algo.replica.Calls.Put;
 import distsys.exercise.Find;
 import distsys.exercise.kv.Requests.Request;
@@ -151,12 +152,18 @@ final class StoreStory {
 
     /** Adds the first and the last entry with this call, and says whether there were two. */
     private boolean repetition(Request write, Event readReply) {
+        // Two requests with equal calls rightly have an entry each.
+        if (timesAsked(write.told().what()) > 1) return false;
         Event first = steps.first(applies(write));
         Event last = steps.lastBefore(readReply, applies(write).and(e -> e.node().equals(readReply.node())));
         if (first == null || last == null || index(first).equals(index(last))) return false;
         add(first, "Entry " + index(first) + " holds " + call(write) + ".");
         add(last, "Entry " + index(last) + " holds the same call as entry " + index(first) + ".");
         return true;
+    }
+
+    private long timesAsked(Call call) {
+        return run.customers().stream().flatMap(customer -> customer.told().stream()).filter(told -> told.what().equals(call)).count();
     }
 
     private void lostReply(Request request) {

@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * No worker is idle while a task is waiting. Unlike {@link Deadlines}, this holds under any faults,
- * because it looks only at moments at which the master can have no doubt of either.
+ * because it looks only at moments at which the master can have no doubt about either.
  */
 final class IdleWorkers {
 
@@ -31,7 +31,8 @@ final class IdleWorkers {
         for (Event beat : shift.tasks().heard()) {
             long due = beat.time() + Deadlines.PROMPT;
             if (due >= shift.finished().toNanos()) return;
-            if (beat.type().equals("Alive") && shift.tasks().isFree(beat, due)) idle.check(beat, due);
+            if (!beat.type().equals("Alive")) continue;
+            if (shift.tasks().isFree(beat, due)) idle.check(beat, due);
         }
     }
 
@@ -67,11 +68,14 @@ final class IdleWorkers {
                         .formatted(Times.text(beat.time()), beat.from(),
                                 Times.text(Deadlines.PROMPT))).in(shift.trace(), beat, last);
         for (Event given : tasks.executions(task, beat.time())) {
-            String fate = isLost(given, given.to(), beat) ? " That worker was lost later."
-                    : " That execution became late.";
-            wrong = wrong.because(given, MasterStory.assignment(given) + fate);
+            wrong = wrong.because(given, MasterStory.assignment(given) + fate(given, beat));
         }
         return new MasterStory(shift)
                 .idle(wrong, beat.from(), beat.time(), beat.time() + Deadlines.PROMPT, task);
+    }
+
+    private String fate(Event given, Event at) {
+        if (isLost(given, given.to(), at)) return " That worker later restarted or timed out.";
+        return tasks.contact().isRunning(given, at) ? " That execution became late." : "";
     }
 }

@@ -25,8 +25,8 @@ record MasterSearch(Shift shift, Duration deadline, boolean isFair, boolean hasS
 
     private static final int FIRST = 2;
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
-    /** The faults that are drawn here are over after a few minutes. */
-    private static final Duration RECOVERY = Shift.END.multipliedBy(2);
+    /** A straggler that is drawn here may take half an hour for one task. */
+    private static final Duration RECOVERY = Shift.END.multipliedBy(4);
 
     static MasterSearch run(Trial<Node<?>> trial) {
         Draws draws = trial.draws(20);

@@ -1,5 +1,6 @@
 package distsys.exercise.mapreduce;
 
+import distsys.exercise.Find;
 import distsys.model.NodeId;
 import distsys.trace.Event;
 import distsys.trace.Kind;
@@ -175,15 +176,17 @@ final class Tasks {
 
     /** Whether the sender of this heartbeat has answered all that it was given since it started, and gets nothing until then. */
     boolean isFree(Event beat, long until) {
-        var open = new ArrayList<String>();
-        long since = -1;
-        for (Event e : heard) if (e.seq() < beat.seq() && e.from().equals(beat.from()) && e.type().equals("Started")) since = e.seq();
-        for (Event e : given) if (e.seq() > since && e.time() <= until && e.to().equals(beat.from())) open.add(name(e));
-        for (Event e : heard) {
-            boolean isAnswer = e.type().equals("Done") || e.type().equals("Failed");
-            if (isAnswer && e.seq() > since && e.seq() < beat.seq() && e.from().equals(beat.from())) open.remove(name(e));
+        List<Event> own = heard.stream().filter(e -> e.seq() < beat.seq() && e.from().equals(beat.from())).toList();
+        Event started = Find.last(own, e -> e.type().equals("Started"));
+        if (started == null) return false;
+        var open = new ArrayList<Event>();
+        for (Event e : given) if (e.seq() > started.seq() && e.time() <= until && e.to().equals(beat.from())) open.add(e);
+        for (Event answer : own) {
+            if (!answer.type().equals("Done") && !answer.type().equals("Failed")) continue;
+            // It may also answer what was given before the restart was known, which frees it of no later task.
+            open.remove(Find.first(open, e -> e.seq() < answer.seq() && cachedName(e).equals(cachedName(answer))));
         }
-        return since >= 0 && open.isEmpty();
+        return open.isEmpty();
     }
 
     /** When the master last heard from this worker, by this time. */

@@ -21,7 +21,7 @@ final class Ballots {
 
     private final Seen run;
     private final List<Event> events;
-    /** The first vote that each server gave. */
+    /** The first vote that each server cast in each term. */
     private final Map<Ballot, Event> given = new HashMap<>();
     /** The others whose votes have reached each candidate. */
     private final Map<Ballot, Set<NodeId>> received = new HashMap<>();

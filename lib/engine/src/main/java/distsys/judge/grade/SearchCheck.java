@@ -57,7 +57,8 @@ final class SearchCheck<T, R> implements Consumer<Trial<T>> {
         search.claims.keySet().forEach(key -> Grader.method(exercise, key));    // refuses a typo
         if (!search.claims.containsKey(property)) return null;
         // Not of this scope's own runs: a seed must give the same search when it is repeated alone.
-        long portions = Math.min(Math.max(PER_OUTAGE, search.steps / PORTION), exercise.visible().drawn());
+        long wanted = Math.max(PER_OUTAGE, search.steps / PORTION);
+        long portions = Math.min(wanted, exercise.visible().drawn());
         Scope whole = scope.isVisible() ? exercise.visible() : exercise.submission();
         Set<Long> leftOut = IntStream.range(0, whole.drawn())
                 .skip(scope.isVisible() ? portions : LONGER * portions)

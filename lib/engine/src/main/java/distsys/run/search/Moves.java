@@ -82,9 +82,9 @@ final class Moves {
         };
     }
 
-    /** The nodes that crash for good in the end: mostly none, or else as many as may. */
+    /** The nodes that crash for good in the end: none, one, or as many as may. */
     List<Integer> victims() {
-        int most = Math.min(model.spare(), model.mortal().size());
+        int most = Math.min(model.mostDead(), model.mortal().size());
         if (most == 0 || !draws.chance(0.4)) return List.of();
         var order = new ArrayList<>(draws.shuffled(model.mortal()));
         Collections.swap(order, 0, order.indexOf(aim.node(draws, model.mortal())));

@@ -42,7 +42,7 @@ public final class ScriptShrinker {
     public static FaultScript shrink(FaultScript failing, Duration longest,
                                      Function<FaultScript, Replayed> replay) {
         var shrinker = new ScriptShrinker(failing, longest, replay);
-        shrinker.spareTheDead();
+        shrinker.removeDeaths();
         shrinker.healEarlier();
         FaultScript before;
         do {
@@ -53,7 +53,7 @@ public final class ScriptShrinker {
             shrinker.healEarlier();
         } while (size(shrinker.best) < size(before));
         shrinker.removeFaults();
-        shrinker.spareTheDead();
+        shrinker.removeDeaths();
         shrinker.shortenOutages();
         return shrinker.best;
     }
@@ -121,7 +121,7 @@ public final class ScriptShrinker {
         Minimal.of(best.faults(), some -> accepts(with(some, best.requests())));
     }
 
-    private void spareTheDead() {
+    private void removeDeaths() {
         if (best.dead().isEmpty()) return;
         Minimal.of(best.dead(), some -> accepts(new FaultScript(best.seed(), best.runSeed(),
                 best.faults(), some, best.requests(), best.healed(), best.steps())));

@@ -1,7 +1,7 @@
 package distsys.run.search;
 
 /**
- * The two kinds of chain, each of which finds bugs that the other misses. These numbers, and the
+ * The two kinds of chain, each of which finds bugs that the other misses. These numbers, and most
  * weights in {@link Move}, were chosen by how many failures per step they cause in the course's
  * hardest wrong answers: docs/fault-search.md.
  */

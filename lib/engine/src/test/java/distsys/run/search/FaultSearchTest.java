@@ -8,6 +8,7 @@ import static distsys.Lab.seconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -202,6 +203,22 @@ class FaultSearchTest {
                 again.ofKind(Kind.DELIVER).subList(0, run.trace().ofKind(Kind.DELIVER).size()));
     }
 
+    @Test void aProgramThatWaitsForEveryoneDoesNotSurviveADeath() {
+        FaultModel model = FaultModel.among(3).crashing(List.of(1, 2)).surviving(1);
+        FaultSearch<Copier> search = cluster(3, Copier::new)
+                .searchFaults("done", nodes -> nodes.getFirst().isDone()).within(model);
+        assertTrue(search.text().contains("crashed for good."), search::text);
+        assertNull(search.faults().getLast().until());
+        assertFalse(search.run().node(0).isDone());
+    }
+
+    @Test void theGoalIsGivenOnlyTheSurvivors() {
+        FaultModel model = FaultModel.among(3).crashing(List.of(1, 2)).surviving(1);
+        cluster(3, Copier::new).searchFaults("the others have the value",
+                        nodes -> nodes.stream().skip(1).allMatch(one -> one.value() == 7))
+                .within(model).steps(40_000).orThrow();
+    }
+
     @Test void aGoalThatIsNeverMetNeedsNoFault() {
         String text = cluster(2, Copier::new).searchFaults("never", _ -> false).text();
         assertTrue(text.contains("That takes no fault at all."), text);
@@ -310,7 +327,7 @@ class FaultSearchTest {
     }
 
     private static Trace simulate(FaultSource faults) {
-        return simulate(faults, FaultModel.among(3));
+        return simulate(faults, FaultModel.among(3).surviving(1));
     }
 
     private static Trace simulate(FaultSource faults, FaultModel model) {
