@@ -393,7 +393,7 @@ leaseBars(leased)                                        // draws each lease as 
 //
 // `leads(chunk)` says whether you hold a valid lease on the chunk. If you don't when a request arrives, write nothing, forward nothing and
 // answer `Failed(data)`, even if the chunk is full. An append that began under the lease finishes as usual. A secondary
-// that has heard of a newer lease refuses it, just as if its disk had.
+// that has heard of a newer lease refuses the write, and `stored` gets `ok == false`, as after a disk error.
 
 // %%
 grade("20-append", MyPrimary.class)

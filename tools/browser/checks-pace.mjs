@@ -1,5 +1,5 @@
-// A benchmark: lab 46's visible checks and a stage's verdict, here and in an earlier clone, taking
-// turns. Both are set up, and their sites are built. See docs/fault-search.md.
+// A benchmark: lab 46's visible checks, here and in an earlier clone, taking turns.
+// Both are set up, and their sites are built. See docs/fault-search.md.
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';
@@ -13,19 +13,23 @@ import { notebookCell, notebookOf } from './touching.mjs';
 const ROUNDS = Number(process.env.ROUNDS ?? 3), PATIENCE_MS = 90_000;
 const IMPORTS = 'import static distsys.Lab.*; import distsys.algo.replica.Replica;'
   + ' import distsys.algo.replica.Replica.*; long began; var times = new ArrayList<Long>();';
-/** What is timed, in one kernel and in this order: a name, the exercise and the answer's file. */
-const CHECKS = [['stage 2', '46-raft-election', 'stage-votes'],
-  ...['election', 'log', 'persistence', 'snapshots'].map((part) => [part, `46-raft-${part}`, 'answer'])];
+/** The checks run in one kernel, in this order. */
+const EXERCISES = ['election', 'log', 'persistence', 'snapshots'].map((part) => `46-raft-${part}`);
 
+/** A check that ends early gives no time: it would seem fast. */
 function cells(top) {
-  const timed = CHECKS.flatMap(([, exercise, file]) => [
-    readFileSync(join(top, `solutions/${exercise}/feedback/${file}.java`), 'utf8'),
-    'began = System.nanoTime();', `grade("${exercise}", MyRaft.class)`,
-    'times.add((System.nanoTime() - began) / 1_000_000);']);
+  const timed = EXERCISES.flatMap((exercise) => [
+    readFileSync(join(top, `solutions/${exercise}/feedback/answer.java`), 'utf8'),
+    `began = System.nanoTime(); var report = grade("${exercise}", MyRaft.class); report`,
+    'if (report.points() == 10) times.add((System.nanoTime() - began) / 1_000_000);']);
   return [IMPORTS, ...timed, '"took " + times'];
 }
 
-const milliseconds = (text) => JSON.parse(/took (\[.*])/.exec(text)[1]);
+function milliseconds(text) {
+  const times = JSON.parse(/took (\[.*])/.exec(text)[1]);
+  if (times.length < EXERCISES.length) throw new Error('A reference answer has lost points.');
+  return times;
+}
 
 async function inLab(browser, { top }) {
   const desk = mkdtempSync(join(top, 'desk-')), server = await startLab(desk, top);
@@ -62,7 +66,7 @@ for (let round = 0; round < ROUNDS; round++) {
   now.push(await time(browser, { top: root, site: siteFolder }));
 }
 await browser.close();
-CHECKS.forEach(([name], i) => {
+EXERCISES.forEach((name, i) => {
   const [old, current] = [before, now].map((rounds) => median(rounds.map((one) => one[i])));
   console.log(`${name}: before ${old} ms, now ${current} ms, ratio ${(current / old).toFixed(2)}`);
 });

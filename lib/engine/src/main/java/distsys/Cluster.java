@@ -532,7 +532,8 @@ public final class Cluster<N extends Node<?>> {
      * handler throws, if a claim of {@link #always} breaks, or if the goal is not met within 10 s of the last fault.
      *
      * @param goal  what must come true in the end, such as {@code "all have decided"}
-     * @param isMet is asked after each event once the faults have ended, and sees every node, clients included
+     * @param isMet is asked after each event once the faults have ended, and sees every node that has not crashed for good, clients
+     *              included
      * @throws IllegalStateException if the cluster has faults or an end of its own
      */
     public FaultSearch<N> searchFaults(String goal, Predicate<? super List<N>> isMet) {

@@ -97,7 +97,7 @@ public final class FaultModel extends Copyable<FaultModel> {
     /**
      * In some runs, up to this many nodes crash for good when the other faults end, and the system
      * must recover without them. That needs no {@link Failure#CRASH}. A search's goal is then given
-     * only the survivors.
+     * only the survivors, so it must find a node by its {@code id()}, not by its position.
      *
      * @throws IllegalArgumentException if the number is negative
      */

@@ -185,12 +185,12 @@ final class Claims {
             if (customer.isServed()) continue;
             if (customer.told().isEmpty()) throw new IllegalStateException("a customer has asked for nothing");
             Told open = customer.told().getLast();
-            String calm = run.setting().isEmpty() ? "A majority could talk from " + at(run.healed()) + " on"
+            String calm = run.setting().isEmpty() ? "A majority could communicate from " + at(run.healed()) + " on"
                     : run.setting() + "A majority was up";
             Violation wrong = broken("client-waits-forever", "A client waits forever.",
                     "It sent " + Customer.words(open.what()) + " at " + at(open.asked())
                     + ", and kept asking one server after another. " + calm + ", but at "
-                    + Times.text(run.trace().end()) + " it still had no answer.").expected("a reply", "none").in(run.trace());
+                    + Times.text(run.trace().end()) + " the client still had no answer.").expected("a reply", "none").in(run.trace());
             throw new StoreStory(run, run.trace().events().getLast(), wrong).unanswered(customer);
         }
     }

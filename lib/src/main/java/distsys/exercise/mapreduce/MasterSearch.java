@@ -7,6 +7,7 @@ import distsys.model.NodeId;
 import distsys.run.Fault;
 import distsys.run.FaultModel;
 import distsys.run.FaultModel.Failure;
+import distsys.run.Settings;
 import distsys.trace.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,7 +51,9 @@ record MasterSearch(Shift shift, Duration deadline, boolean isFair, boolean hasS
                 .timingOutAfter(TIMEOUT).recoveringWithin(RECOVERY);
         trial.underFaults(model)
                 .endingWhen(Kind.DELIVER, e -> isFinished[0] |= e.type().equals("Finished"));
-        var shift = new Shift(trial, plan);
+        // A master that counts ticks needs more events to wait for a straggler.
+        Settings roomy = trial.settings().withEvents(2 * trial.settings().events());
+        var shift = new Shift(trial, plan, roomy);
         boolean isFair = trial.faults().stream().noneMatch(MasterSearch::stopsMastersTimers)
                 && faults.stream().allMatch(fault -> isNoticed(shift, fault));
         return new MasterSearch(shift, trial.healed().plus(RECOVERY), isFair, hasStraggler);

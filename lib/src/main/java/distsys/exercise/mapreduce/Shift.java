@@ -61,6 +61,10 @@ final class Shift {
     private final List<Fault> faults;
 
     Shift(Trial<Node<?>> trial, Plan plan) {
+        this(trial, plan, trial.settings());
+    }
+
+    Shift(Trial<Node<?>> trial, Plan plan, Settings base) {
         int maps = plan.input().size();
         workers = plan.workers();
         parts = plan.parts();
@@ -68,7 +72,7 @@ final class Shift {
         right = Sequential.run(new Count(), plan.input(), parts);
         var nodes = new ArrayList<Supplier<? extends Node<?>>>(List.of(trial.nodes(), () -> new UserProgram(maps, parts)));
         for (int i = 0; i < workers; i++) nodes.add(() -> new Worker<>(new Count(), plan.input()));
-        Settings settings = trial.settings().withFifo(true).withUntil(END).withFaults(faults);
+        Settings settings = base.withFifo(true).withUntil(END).withFaults(faults);
         // In a large job, reading the fields after each event would cost more than the run.
         if (maps + parts > LARGE) settings = settings.withEvents(Settings.KEEP).withKeep(Settings.KEEP, false);
         try {

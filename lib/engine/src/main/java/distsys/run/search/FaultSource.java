@@ -41,7 +41,7 @@ public interface FaultSource {
     /** When the last fault ends, in nanoseconds; {@link #UNKNOWN} until that is known. */
     long healed();
 
-    /** The nodes that crash for good at that time, in order; none until it is known. */
+    /** The nodes that crash for good at that time, in ascending order; none before it is known. */
     List<Integer> dead();
 
     /** What has happened in the run, once that is over. */
