@@ -82,7 +82,7 @@ public final class PersistenceExercise implements LabPart {
     }
 
     @Override public Search<?, ?> search() {
-        return Search.of(RaftSearch::restarts).steps(200_000).checking("oneLeader", RaftSearch::electsOne)
+        return Search.of(RaftSearch::restarts).steps(264_000).checking("oneLeader", RaftSearch::electsOne)
                 .checking("agree", found -> found.agrees(true)).checking("inOrder", found -> Claims.inOrder(found.run))
                 .checking("back", RaftSearch::commitsAgain);
     }
