@@ -4,6 +4,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';
 import { JupyterLab } from './jupyterlab.mjs';
+import { median } from './median.mjs';
 import { serve, startLab } from './servers.mjs';
 import { launchOptions, root, siteFolder } from './settings.mjs';
 import { openKernel } from './tab/kernel.mjs';
@@ -54,7 +55,6 @@ async function inTab(browser, { top, site }) {
   return milliseconds(text);
 }
 
-const median = (numbers) => numbers.toSorted((a, b) => a - b)[numbers.length >> 1];
 const [where, top, site] = process.argv.slice(2), time = { lab: inLab, tab: inTab }[where];
 if (!time || !top || where === 'tab' && !site) {
   console.error('Give “lab” and the earlier clone, or “tab”, that clone and its site.');

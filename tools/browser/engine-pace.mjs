@@ -1,6 +1,7 @@
 // A benchmark: a sweep and an exploration of a cell's class in the tab's JVM, on this site and on an earlier build, taking turns.
 // The argument is the folder of the earlier site. See docs/tab.md.
 import { chromium } from '@playwright/test';
+import { median } from './median.mjs';
 import { serve } from './servers.mjs';
 import { launchOptions } from './settings.mjs';
 import { openKernel } from './tab/kernel.mjs';
@@ -31,8 +32,6 @@ async function time(kernel, name) {
   if (!took) throw new Error(text);
   return Number(took[1]);
 }
-
-const median = (numbers) => numbers.toSorted((a, b) => a - b)[numbers.length >> 1];
 
 if (process.argv.length !== 3) {
   console.error('Give one argument: the folder of the site to compare with.');

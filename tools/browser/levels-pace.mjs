@@ -1,5 +1,6 @@
 // A benchmark: follows the hints of every level on the site, and times each hint and each move, up to the painted board.
 import { chromium } from '@playwright/test';
+import { median } from './median.mjs';
 import { serve } from './servers.mjs';
 import { launchOptions } from './settings.mjs';
 
@@ -25,7 +26,6 @@ async function followHints() {
   return { hints, moves };
 }
 
-const median = (times) => times.toSorted((a, b) => a - b)[times.length >> 1];
 const [site, browser] = await Promise.all([serve(), chromium.launch(launchOptions)]), page = await browser.newPage();
 await page.goto(`${site.url}levels.html`);
 for (const link of await page.locator('[data-level]').all()) {

@@ -3,6 +3,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';
 import { JupyterLab } from './jupyterlab.mjs';
+import { median } from './median.mjs';
 import { serve, startLab } from './servers.mjs';
 import { launchOptions, root } from './settings.mjs';
 
@@ -43,7 +44,6 @@ async function read(page) {
   }
 }
 
-const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
 const browser = await chromium.launch(launchOptions), open = () => browser.newPage({ viewport: { width: 1200, height: 900 } });
 
 rmSync(DESK, { recursive: true, force: true });

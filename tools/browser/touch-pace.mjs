@@ -5,6 +5,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';
 import { JupyterLab } from './jupyterlab.mjs';
+import { median } from './median.mjs';
 import { serve, startLab } from './servers.mjs';
 import { launchOptions, root } from './settings.mjs';
 import { notebookCell, notebookOf, press, runCell, savingData, says } from './touching.mjs';
@@ -68,8 +69,6 @@ function timeFrames(card) {
     return +(performance.now() - start).toFixed(1);
   });
 }
-
-const median = (times) => times.toSorted((a, b) => a - b)[times.length >> 1];
 
 async function measureView(place, card, events) {
   await card.getByText(`${events} events`, { exact: true }).waitFor();

@@ -102,7 +102,9 @@ public final class FaultModel extends Copyable<FaultModel> {
      * @throws IllegalArgumentException if the number is negative
      */
     public FaultModel surviving(int losses) {
-        if (losses < 0) throw new IllegalArgumentException("a number of nodes, not " + losses);
+        if (losses < 0) {
+            throw new IllegalArgumentException("surviving needs 0 or more nodes, not " + losses);
+        }
         return with(copy -> copy.mostDead = losses);
     }
 

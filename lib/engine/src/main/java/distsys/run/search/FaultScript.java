@@ -40,6 +40,32 @@ public record FaultScript(long seed, long runSeed, List<Fault> faults, List<Inte
                 .toList();
     }
 
+    FaultScript withFaults(List<Fault> other) {
+        return new FaultScript(seed, runSeed, other, dead, requests, healed, steps);
+    }
+
+    FaultScript withDead(List<Integer> other) {
+        return new FaultScript(seed, runSeed, faults, other, requests, healed, steps);
+    }
+
+    FaultScript withRequests(List<Long> other) {
+        return new FaultScript(seed, runSeed, faults, dead, other, healed, steps);
+    }
+
+    FaultScript withRunSeed(long other) {
+        return new FaultScript(seed, other, faults, dead, requests, healed, steps);
+    }
+
+    /** Heals earlier: faults that would last longer are cut short, and later ones are dropped. */
+    FaultScript healedAt(long time) {
+        Duration end = Duration.ofNanos(time - 1);
+        List<Fault> begun = faults.stream().filter(f -> f.at().compareTo(end) < 0)
+                .map(f -> f.until().compareTo(end) > 0 ? Outages.during(f, f.at(), end) : f)
+                .toList();
+        List<Long> cued = requests.stream().filter(at -> at < time).toList();
+        return new FaultScript(seed, runSeed, begun, dead, cued, time, steps);
+    }
+
     static Fault death(int node, long time) {
         return new Fault.Crash(Duration.ofNanos(time), null, node);
     }

@@ -79,7 +79,7 @@ public final class ScriptShrinker {
             List<Fault> gone = outages.get(i);
             var rest = new ArrayList<>(best.faults());
             rest.removeAll(gone);
-            if (accepts(with(rest, best.requests()))) continue;
+            if (accepts(best.withFaults(rest))) continue;
             // One split has replaced another. Without it, a neighbour has to fill the gap.
             Duration at = gone.getFirst().at(), until = gone.getFirst().until();
             if (Outages.areClose(at, until)) continue;
@@ -95,7 +95,7 @@ public final class ScriptShrinker {
     private boolean acceptsStretched(List<Fault> before, List<Fault> stretched) {
         boolean isInModel = stretched.stream().filter(f -> !before.contains(f))
                 .allMatch(f -> length(f).compareTo(longest) <= 0);
-        return isInModel && !stretched.equals(before) && accepts(with(stretched, best.requests()));
+        return isInModel && !stretched.equals(before) && accepts(best.withFaults(stretched));
     }
 
     /**
@@ -109,27 +109,24 @@ public final class ScriptShrinker {
             List<Fault> late = best.faults().stream().filter(f -> f.at().compareTo(from) >= 0)
                     .toList();
             for (int other = 1; other <= OTHER_SEEDS; other++) {
-                var reseeded = new FaultScript(best.seed(), best.runSeed() + other, late,
-                        best.dead(), best.requests(), best.healed(), best.steps());
-                if (accepts(reseeded)) return;
+                if (accepts(best.withFaults(late).withRunSeed(best.runSeed() + other))) return;
             }
         }
     }
 
     private void removeFaults() {
         if (best.faults().isEmpty()) return;
-        Minimal.of(best.faults(), some -> accepts(with(some, best.requests())));
+        Minimal.of(best.faults(), some -> accepts(best.withFaults(some)));
     }
 
     private void removeDeaths() {
         if (best.dead().isEmpty()) return;
-        Minimal.of(best.dead(), some -> accepts(new FaultScript(best.seed(), best.runSeed(),
-                best.faults(), some, best.requests(), best.healed(), best.steps())));
+        Minimal.of(best.dead(), some -> accepts(best.withDead(some)));
     }
 
     private void removeRequests() {
         if (best.requests().isEmpty()) return;
-        Minimal.of(best.requests(), some -> accepts(with(best.faults(), some)));
+        Minimal.of(best.requests(), some -> accepts(best.withRequests(some)));
     }
 
     /** Bisects, until less than a tenth is left to gain. */
@@ -137,18 +134,8 @@ public final class ScriptShrinker {
         long passing = 0;
         while (best.healed() - passing > Math.max(MILLISECOND, best.healed() / 10)) {
             long middle = (passing + best.healed()) / 2;
-            if (!accepts(healedAt(middle))) passing = middle;
+            if (!accepts(best.healedAt(middle))) passing = middle;
         }
-    }
-
-    private FaultScript healedAt(long time) {
-        Duration end = Duration.ofNanos(time - 1);
-        List<Fault> faults = best.faults().stream().filter(f -> f.at().compareTo(end) < 0)
-                .map(f -> f.until().compareTo(end) > 0 ? Outages.during(f, f.at(), end) : f)
-                .toList();
-        List<Long> requests = best.requests().stream().filter(at -> at < time).toList();
-        return new FaultScript(best.seed(), best.runSeed(), faults, best.dead(), requests, time,
-                best.steps());
     }
 
     /** A reader would take a fault's whole length to matter. */
@@ -159,16 +146,11 @@ public final class ScriptShrinker {
             Duration half = length(outage.getFirst()).dividedBy(2);
             List<Fault> shorter = best.faults().stream().map(f -> outage.contains(f)
                     ? Outages.during(f, f.at(), f.at().plus(half)) : f).toList();
-            if (half.toNanos() <= MILLISECOND || !accepts(with(shorter, best.requests()))) i++;
+            if (half.toNanos() <= MILLISECOND || !accepts(best.withFaults(shorter))) i++;
         }
     }
 
     private static Duration length(Fault fault) {
         return fault.until().minus(fault.at());
-    }
-
-    private FaultScript with(List<Fault> faults, List<Long> requests) {
-        return new FaultScript(best.seed(), best.runSeed(), faults, best.dead(), requests,
-                best.healed(), best.steps());
     }
 }

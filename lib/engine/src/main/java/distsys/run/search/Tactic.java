@@ -1,9 +1,9 @@
 package distsys.run.search;
 
 /**
- * The two kinds of chain, each of which finds bugs that the other misses. These numbers, and most of
- * the weights in {@link Move}, were chosen by how many failures per step they cause in the course's
- * hardest wrong answers: docs/fault-search.md.
+ * The two kinds of chain, each of which finds bugs that the other misses. These numbers, and most
+ * of the weights in {@link Move}, were chosen by how many failures per step they cause in the
+ * course's hardest wrong answers: docs/fault-search.md.
  */
 enum Tactic {
     /** A few quick faults at single messages and syncs, for bugs within one exchange. */

@@ -219,6 +219,13 @@ class FaultSearchTest {
                 .within(model).steps(40_000).orThrow();
     }
 
+    @Test void onlyNodesThatCanCrashDieHoweverManyMay() {
+        FaultModel model = FaultModel.among(3).crashing(List.of(1, 2));
+        assertThrows(IllegalArgumentException.class, () -> model.surviving(-1));
+        cluster(3, Copier::new).searchFaults("one is left", nodes -> !nodes.isEmpty())
+                .within(model.surviving(9)).steps(10_000).orThrow();
+    }
+
     @Test void aGoalThatIsNeverMetNeedsNoFault() {
         String text = cluster(2, Copier::new).searchFaults("never", _ -> false).text();
         assertTrue(text.contains("That takes no fault at all."), text);
