@@ -54,7 +54,11 @@ class FaultSearchTest {
         int offers;
 
         @Override protected void start() {
-            if (id().index() == 0) offer();
+            if (isSource()) offer();
+        }
+
+        boolean isSource() {
+            return id().index() == 0;
         }
 
         void offer() {
@@ -222,7 +226,8 @@ class FaultSearchTest {
     @Test void onlyNodesThatCanCrashDieHoweverManyMay() {
         FaultModel model = FaultModel.among(3).crashing(List.of(1, 2));
         assertThrows(IllegalArgumentException.class, () -> model.surviving(-1));
-        cluster(3, Copier::new).searchFaults("one is left", nodes -> !nodes.isEmpty())
+        cluster(3, Copier::new).searchFaults("n0 is left",
+                        nodes -> nodes.stream().anyMatch(Copier::isSource))
                 .within(model.surviving(9)).steps(10_000).orThrow();
     }
 
