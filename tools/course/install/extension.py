@@ -4,7 +4,7 @@ import shutil
 from pathlib import Path
 
 from ..base.failure import Failure
-from ..base.paths import COURSE, HUB_DESK, TOOLS, WEB
+from ..base.paths import COURSE, HUB_DESK, LOOK, TOOLS, WEB
 from ..base.say import progress
 from ..base.steps import Step, digest, write_atomically
 from . import editor, environment, practice_script
@@ -59,6 +59,8 @@ def assemble(target: Path) -> None:
     """As in the site, a front end's scripts and the shared ones end up in one folder."""
     shutil.copytree(WEB / "lab", target, dirs_exist_ok=True)
     shutil.copytree(WEB / "shared", target / "static", dirs_exist_ok=True)
+    for file in LOOK:
+        shutil.copyfile(file, target / "static" / file.name)
     write_atomically(target / "static" / practice_script.NAME, practice_script.module())
 
 
@@ -82,7 +84,7 @@ def install() -> None:
 
 
 def inputs() -> str:
-    return digest(loader(), practice_script.module(), editor.LOCK, (WEB / "lab").rglob("*.*"), (WEB / "shared").rglob("*.*"))
+    return digest(loader(), practice_script.module(), editor.LOCK, (WEB / "lab").rglob("*.*"), (WEB / "shared").rglob("*.*"), LOOK)
 
 
 STEP = Step("extension", "installing the JupyterLab extension", inputs, lambda: folder().exists(), install, 1)

@@ -2,10 +2,9 @@
 
 import json
 
-from ..base.paths import ENGINE
+from ..base.paths import PICTURES
 
 NAME = "practice.js"
-PICTURES = ENGINE / "src/main/resources/distsys/see"
 # As in distsys.see.problem.Deck.
 PARTS = ("live/elements", "problem/typing", "problem/marking", "problem/fields", "problem/card", "problem/review")
 

@@ -13,7 +13,7 @@ from urllib.parse import quote
 
 from ..base.cli_parser import Parser
 from ..base.failure import WRONG_USE, YES, Failure
-from ..base.paths import COMMAND, COURSE, ENGINE, LOCKS, OURS, ROOT, SOLUTIONS, STATE, TOOLS, WEB
+from ..base.paths import COMMAND, COURSE, LOCKS, LOOK, OURS, PICTURES, ROOT, SOLUTIONS, STATE, TOOLS, WEB
 from ..base.process import must
 from ..base.say import counted, progress, result
 from ..base.steps import Step, digest, ensure
@@ -27,8 +27,7 @@ PYTHON = HOME / "bin" / "python"
 REQUIREMENTS = LOCKS / "site.txt"
 TEMPLATES = TOOLS / "templates" / "site"
 ASSETS = (*TEMPLATES.glob("site.*"), *(TEMPLATES / name for name in ("offline.js", "pictures.js", "sections.js", "exercise-page.css")),
-          *(WEB / "shared").glob("*.css"), TEMPLATES / "incident.css", ENGINE / "src/main/resources/distsys/see/room/room.css",
-          *(ENGINE / "src/main/resources/distsys/see/fonts").iterdir())
+          *(WEB / "shared").glob("*.css"), TEMPLATES / "incident.css", PICTURES / "room/room.css", *LOOK)
 WRITTEN = ".course-site"  # in the site: the files that the last run wrote, one per line
 
 STEP = Step("site", "installing JupyterLite and Pagefind (once, for the site)", lambda: digest(str(COURSE), REQUIREMENTS), PYTHON.exists,

@@ -16,7 +16,7 @@ async function inline(image) {
 
 async function start(script) {
   if (!waiting.delete(script)) return;
-  await Promise.allSettled([...script.closest(".shown")?.querySelectorAll(":is(.ds-story, .ds-busy, .ds-atlas) img") ?? []].map(inline));
+  await Promise.allSettled([...script.closest(".shown")?.querySelectorAll(":is(.ds-beliefs, .ds-busy, .ds-atlas) img") ?? []].map(inline));
   script.replaceWith(Object.assign(document.createElement("script"), {textContent: script.textContent}));
 }
 

@@ -53,7 +53,7 @@ export async function prepare(shared, paths) {
   const [{ Dialog, Notification }, { CodeCell }, { NotebookActions }, outputarea, { ServerConnection }, { LabIcon }] = await Promise.all(
     ['apputils', 'cells', 'notebook', 'outputarea', 'services', 'ui-components'].map((name) => shared(`@jupyterlab/${name}`)));
   const { Widget } = await shared('@lumino/widgets'), course = new Course(paths, ServerConnection);
-  document.head.append(...['installed', 'exercise', 'exercise-run', 'exercise-panel']
+  document.head.append(...['tokens', 'installed', 'exercise', 'exercise-run', 'exercise-panel']
     .map((name) => element('link', { rel: 'stylesheet', href: new URL(`${name}.css`, import.meta.url) })));
   return (services) => {
     waitForSetup(services.app.serviceManager, course, Notification);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import distsys.algo.editing.Editor;
 import distsys.editors.Step.Kind;
 import distsys.see.Shown;
+import distsys.see.canvas.Tokens;
 import distsys.see.html.HtmlCard;
 import distsys.see.text.Markup;
 import distsys.see.touch.Console;
@@ -22,7 +23,8 @@ import java.util.function.Function;
  */
 public final class TwoEditors implements Shown {
 
-    private static final String BOX = "margin:2px 0;padding:8px 10px;min-height:1.5em;border:1px solid #8a919e;border-radius:6px;"
+    private static final String BOX = "margin:2px 0;padding:8px 10px;min-height:1.5em;border:1px solid " + Tokens.WIRE
+            + ";border-radius:6px;"
             + "font:18px/1.4 monospace;white-space:pre-wrap";
 
     private final Function<List<Step>, Session<?>> replay;

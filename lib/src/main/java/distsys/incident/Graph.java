@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import distsys.outage.Shift;
 import distsys.outage.Timetable;
+import distsys.see.canvas.Tokens;
+import distsys.see.canvas.Tone;
 import distsys.see.text.Markup;
 import java.util.Arrays;
 import java.util.SortedMap;
@@ -17,7 +19,7 @@ import java.util.SortedMap;
 record Graph(String title, SortedMap<String, double[]> lines, Shift shift) {
 
     /** Okabe and Ito's palette, darkened where it must be read as text. */
-    private static final String[] COLOURS = {"#0072B2", "#b34e00", "#00795c", "#a2457c", "#1f2430"};
+    private static final String[] COLOURS = {Tone.ID1.strong(), Tone.ID2.strong(), Tone.ID3.strong(), Tone.REST.strong(), Tokens.INK};
     private static final String[] DASHES = {"none", "7 3", "2 3", "9 3 2 3", "4 5"};
     private static final int WIDTH = 300, HEIGHT = 122, LEFT = 38, RIGHT = 286, TOP = 16, BOTTOM = 102;
 
@@ -71,16 +73,17 @@ record Graph(String title, SortedMap<String, double[]> lines, Shift shift) {
     private String svg() {
         double top = roundUp(lines.values().stream().flatMapToDouble(Arrays::stream).filter(Double::isFinite).max().orElse(0));
         var out = new StringBuilder("<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 " + WIDTH + " " + HEIGHT
-                + "\" font-family=\"Helvetica,Arial,sans-serif\" font-size=\"11\" fill=\"#5f6673\">");
+                + "\" font-family=\"Helvetica,Arial,sans-serif\" font-size=\"11\" style=\"color-scheme:light dark\" fill=\""
+                + Tokens.MUTED + "\">");
         for (double level : new double[] {0, top / 2, top}) {
-            path(out, "M" + LEFT + " " + y(level, top) + "H" + RIGHT, "stroke=\"#e5e7eb\"");
+            path(out, "M" + LEFT + " " + y(level, top) + "H" + RIGHT, "stroke=\"" + Tokens.RULE + "\"");
             label(out, LEFT - 5, y(level, top) + 4, "end", number(level));
         }
         for (int second = 0; second <= end(); second += end() > 120 ? 60 : 30) {
             label(out, x(second), HEIGHT - 5, "middle", Timetable.clock(second));
         }
         for (int step = 0; step < shift.actions().size(); step++) {
-            path(out, "M" + x(Timetable.after(step)) + " " + (TOP - 3) + "V" + BOTTOM, "stroke=\"#c4c9d1\"");
+            path(out, "M" + x(Timetable.after(step)) + " " + (TOP - 3) + "V" + BOTTOM, "stroke=\"" + Tokens.WIRE + "\"");
             label(out, x(Timetable.after(step)), TOP - 6, "middle", String.valueOf(step + 1));
         }
         int index = 0;

@@ -2,13 +2,16 @@ package distsys.incident;
 
 import distsys.see.Card;
 import distsys.see.Shown;
+import distsys.see.canvas.Tokens;
+import distsys.see.canvas.Tone;
 import distsys.see.text.Markup;
 import java.util.List;
 
 /** Builds a card's text and its HTML together, so that they say the same. Its styles are inline, because a notebook may strip others. */
 final class Page implements Shown {
 
-    private static final String PRE = "margin:4px 0;padding:8px;overflow:auto;background:#f6f7f9;color:#1f2430;font-size:12.5px;"
+    private static final String PRE = "margin:4px 0;padding:8px;overflow:auto;background:" + Tokens.SURFACE + ";color:" + Tokens.INK
+            + ";font-size:12.5px;"
             + "line-height:1.4;white-space:pre-wrap;border:0";
 
     private final StringBuilder text = new StringBuilder(), html = new StringBuilder();
@@ -33,7 +36,8 @@ final class Page implements Shown {
     }
 
     Page link(String words, String address) {
-        return add(words + ": " + address + "\n", "<p style=\"margin:4px 0\"><a style=\"color:#0067a0;text-decoration:underline\" href=\""
+        return add(words + ": " + address + "\n", "<p style=\"margin:4px 0\"><a style=\"color:" + Tone.LEAD.strong()
+                + ";text-decoration:underline\" href=\""
                 + Markup.xml(address) + "\">" + Markup.xml(words) + "</a></p>");
     }
 

@@ -8,6 +8,8 @@ import distsys.outage.Mitigation;
 import distsys.outage.Shift;
 import distsys.outage.Tally;
 import distsys.outage.Timetable;
+import distsys.see.canvas.Tokens;
+import distsys.see.canvas.Tone;
 import distsys.see.text.Markup;
 import distsys.trace.Plural;
 import java.util.List;
@@ -15,7 +17,7 @@ import java.util.List;
 /** The response to a diagnosis. It is worked out from the saved shift, so editing the record in an answer does not change it. */
 record Verdict(OnCall<?> exercise, long seed, Shift shift) {
 
-    private static final String GREEN = "#17663a", RED = "#b3261e", BLUE = "#0067a0", GREY = "#6b7280";
+    private static final String GREEN = Tone.DONE.strong(), RED = Tone.HARM.strong(), BLUE = Tone.LEAD.strong(), GREY = Tokens.MUTED;
     private static final String BUTTON = "min-height:44px;padding:8px 16px;border-radius:6px;font:inherit;font-weight:600;cursor:pointer;"
             + "border:1px solid " + BLUE;
 
@@ -50,8 +52,8 @@ record Verdict(OnCall<?> exercise, long seed, Shift shift) {
         for (Part part : Part.values()) {
             String given = shift.diagnosis().get(part.ordinal()), right = truth().get(part.ordinal());
             boolean isRight = given.equals(right);
-            page.add("", "<div style=\"margin:6px 0;padding:4px 12px;color:#1f2430;border-left:4px solid "
-                    + (isRight ? GREEN + ";background:#eef8f1" : RED + ";background:#fdf1f0") + "\">");
+            page.add("", "<div style=\"margin:6px 0;padding:4px 12px;color:" + Tokens.INK + ";border-left:4px solid "
+                    + (isRight ? GREEN + ";background:" + Tone.DONE.tint() : RED + ";background:" + Tone.HARM.tint()) + "\">");
             labelled(page, isRight ? "✓ " + part.title : "✗ " + part.title + ". You chose", briefing.options(part).get(given));
             if (!isRight) {
                 labelled(page, "The evidence against it", exercise.scenario().evidenceAgainst(seed, given));
@@ -69,7 +71,8 @@ record Verdict(OnCall<?> exercise, long seed, Shift shift) {
         int yours = Mitigation.failures(own), ours = Mitigation.failures(scale.cure()), idle = Mitigation.failures(scale.idle());
         int most = Math.max(yours, Math.max(ours, idle));
         String shortfall = scale.shortfall(own), score = Plural.of(yours, "failed request") + ", against our " + Plural.number(ours);
-        page.add("\n", "<div class=\"ds-result\" style=\"margin:14px 0;padding:12px 16px;border:1px solid #c9ced6;border-radius:10px\">")
+        page.add("\n", "<div class=\"ds-result\" style=\"margin:14px 0;padding:12px 16px;border:1px solid " + Tokens.RULE
+                + ";border-radius:10px\">")
                 .say((shift.name().isEmpty() ? "Your" : shift.name() + "'s") + " shift, from the alert to "
                         + Timetable.clock(Timetable.END))
                 .add(score + "\n", "<div style=\"font-size:22px;font-weight:700;line-height:1.3\">" + score + "</div>");
@@ -97,8 +100,8 @@ record Verdict(OnCall<?> exercise, long seed, Shift shift) {
     private void buttons(Page page) {
         page.add("", "<div style=\"display:flex;flex-wrap:wrap;gap:8px;margin:12px 0\"><button type=\"button\" data-repair=\""
                 + exercise.id() + "\" data-starter=\"" + Markup.xml(Starter.of(exercise, shift)) + "\" style=\"" + BUTTON
-                + ";color:#fff;background:" + BLUE + "\">Repair the code</button><button type=\"button\" data-challenge=\""
-                + Markup.xml(shift.name()) + "\" style=\"" + BUTTON + ";background:#fff;color:" + BLUE
+                + ";color:" + Tokens.PAPER + ";background:" + BLUE + "\">Repair the code</button><button type=\"button\" data-challenge=\""
+                + Markup.xml(shift.name()) + "\" style=\"" + BUTTON + ";background:none;color:" + BLUE
                 + "\">Challenge a colleague</button></div>");
     }
 }

@@ -1,5 +1,7 @@
 package distsys.see;
 
+import distsys.see.canvas.Tokens;
+import distsys.see.canvas.Tone;
 import distsys.see.html.HtmlCard;
 import distsys.see.text.Markup;
 import java.util.ArrayList;
@@ -9,7 +11,7 @@ import java.util.List;
 public final class Checklist implements Shown {
 
     private enum Mark {
-        YES("✓ yes", "#00795c"), NO("✗ no", "#b3270f"), UNDECIDED("?", "#1f2430");
+        YES("✓ yes", Tone.DONE.strong()), NO("✗ no", Tone.HARM.strong()), UNDECIDED("?", Tokens.INK);
 
         private final String text, colour;
 
@@ -82,7 +84,8 @@ public final class Checklist implements Shown {
     }
 
     @Override public String html() {
-        String cell = "text-align:left;vertical-align:top;padding:6px 14px 6px 0;border-top:1px solid #e5e7eb;background:#fff;color:#1f2430;white-space:normal";
+        String cell = "text-align:left;vertical-align:top;padding:6px 14px 6px 0;border-top:1px solid " + Tokens.RULE
+                + ";background:none;color:inherit;white-space:normal";
         var card = new HtmlCard("").title(title + ": " + verdict());
         var out = new StringBuilder("<table style=\"border-collapse:collapse;table-layout:auto;width:100%;margin-top:8px;font-size:14px\"><tbody>");
         for (Line l : lines) {

@@ -1,5 +1,7 @@
 package distsys.see;
 
+import distsys.see.canvas.Tokens;
+import distsys.see.canvas.Tone;
 import distsys.see.html.HtmlCard;
 import distsys.see.text.Markup;
 import java.util.ArrayList;
@@ -109,16 +111,18 @@ public final class Comparison implements Shown {
     }
 
     @Override public String html() {
-        String cell = "padding:7px 10px;border:0;border-top:1px solid #e5e7eb;text-align:left;vertical-align:top;background:#fff;color:#1f2430;";
+        String cell = "padding:7px 10px;border:0;border-top:1px solid " + Tokens.RULE
+                + ";text-align:left;vertical-align:top;background:none;color:inherit;";
         var card = new HtmlCard("ds-comparison").title(title);
         var out = new StringBuilder("<div style=\"overflow-x:auto\" tabindex=\"0\" role=\"group\" aria-label=\"")
                 .append(manner.label).append("\"><table style=\"border-collapse:collapse;table-layout:auto;width:100%;margin-top:8px;font-size:14px;border:0\"><thead><tr>");
         for (String h : heads()) out.append("<").append(h.isEmpty() ? "td" : "th scope=\"col\"")
-                .append(" style=\"padding:5px 10px;text-align:left;color:#5f6673;font-weight:500;font-size:13px;border:0;background:#fff\">").append(h).append(h.isEmpty() ? "</td>" : "</th>");
+                .append(" style=\"padding:5px 10px;text-align:left;color:" + Tokens.MUTED
+                + ";font-weight:500;font-size:13px;border:0;background:none\">").append(h).append(h.isEmpty() ? "</td>" : "</th>");
         out.append("</tr></thead><tbody>");
         for (Row r : rows) {
             List<String> cells = r.cells(marks(), manner);
-            out.append("<tr style=\"background:#fff\">");
+            out.append("<tr style=\"background:none\">");
             for (int c = 0; c < cells.size(); c++) out.append("<td style=\"").append(cell).append(looks(r, c)).append("\">")
                     .append(Markup.xml(cells.get(c))).append("</td>");
             out.append("</tr>");
@@ -127,9 +131,9 @@ public final class Comparison implements Shown {
     }
 
     private String looks(Row r, int column) {
-        if (column == heads().size() - 1) return "color:#5f6673";
+        if (column == heads().size() - 1) return "color:" + Tokens.MUTED;
         if (column == 1 || column == 2) return "font-variant-numeric:tabular-nums";
-        if (column == 3 && r.agrees() != null) return "white-space:nowrap;font-weight:600;color:" + (r.agrees() ? "#00795c" : "#b3270f");
+        if (column == 3 && r.agrees() != null) return "white-space:nowrap;font-weight:600;color:" + (r.agrees() ? Tone.DONE.strong() : Tone.HARM.strong());
         return "";
     }
 

@@ -1,5 +1,7 @@
 package distsys.see;
 
+import distsys.see.canvas.Tokens;
+import distsys.see.canvas.Tone;
 import distsys.see.html.HtmlCard;
 import distsys.see.text.Markup;
 import java.util.ArrayList;
@@ -51,7 +53,7 @@ public final class Grid implements Shown {
     private record Row(String name, List<Cell> cells) {}
 
     private static final String CELL = "padding:5px 6px;border:0;border-top:1px solid "
-            + "#e5e7eb;text-align:left;vertical-align:top;background:#fff;";
+            + Tone.REST.tint() + ";text-align:left;vertical-align:top;background:none;";
 
     private final String finding, subtitle;
     private final List<String> heads;
@@ -109,13 +111,13 @@ public final class Grid implements Shown {
                 .append(Markup.xml(finding))
                 .append("\"><table style=\"border-collapse:collapse;font-size:13px;border:0\"><thead><tr>");
         for (String head : heads) {
-            out.append("<th scope=\"col\" style=\"").append(CELL).append("border-top:0;color:#5f6673;font-weight:500\">")
+            out.append("<th scope=\"col\" style=\"").append(CELL).append("border-top:0;color:" + Tokens.MUTED + ";font-weight:500\">")
                     .append(Markup.xml(head)).append("</th>");
         }
         out.append("</tr></thead><tbody>");
         for (Row row : rows) {
-            out.append("<tr style=\"background:#fff\"><th scope=\"row\" style=\"").append(CELL)
-                    .append("min-width:108px;font-weight:500;color:#1f2430\">").append(Markup.xml(row.name()))
+            out.append("<tr style=\"background:none\"><th scope=\"row\" style=\"").append(CELL)
+                    .append("min-width:108px;font-weight:500;color:" + Tokens.INK + "\">").append(Markup.xml(row.name()))
                     .append("</th>");
             for (Cell cell : row.cells()) {
                 out.append("<td style=\"").append(CELL).append("color:").append(colour(cell.look)).append("\">")
@@ -127,7 +129,7 @@ public final class Grid implements Shown {
     }
 
     private static String colour(Look look) {
-        return look == Look.KEPT ? "#00795c" : look == Look.BROKEN ? "#b3270f" : "#1f2430";
+        return look == Look.KEPT ? Tone.DONE.strong() : look == Look.BROKEN ? Tone.HARM.strong() : Tokens.INK;
     }
 
     private static String html(Cell cell) {
@@ -139,7 +141,7 @@ public final class Grid implements Shown {
         }
         if (cell.proof.isEmpty()) return "<span style=\"white-space:nowrap\">" + text + "</span>";
         return "<details><summary style=\"cursor:pointer;list-style:none;white-space:nowrap;text-decoration:underline dotted\">" + text
-                + "</summary><div style=\"min-width:240px;max-width:420px;white-space:pre-wrap;color:#1f2430;margin-top:4px\">"
+                + "</summary><div style=\"min-width:240px;max-width:420px;white-space:pre-wrap;color:" + Tokens.INK + ";margin-top:4px\">"
                 + Markup.xml(cell.proof)
                 + "</div></details>";
     }

@@ -3,6 +3,7 @@ package distsys.see;
 import distsys.model.Copyable;
 import distsys.see.blocks.BlocksScene;
 import distsys.see.blocks.CopiesReader;
+import distsys.see.cast.Heading;
 import distsys.see.scene.Flipbook;
 import distsys.see.story.StoryOptions;
 import distsys.see.view.Template;
@@ -76,7 +77,8 @@ public final class LogBlocks extends Copyable<LogBlocks> implements Shown {
     private Flipbook book() {
         if (book == null) {
             var reader = new CopiesReader(trace, options, new CopiesReader.Settings(label, position, commit, source, replies, roles));
-            book = new Flipbook(reader.scene(still), BlocksScene.SHEET, title, subtitle);
+            BlocksScene scene = reader.scene(still);
+            book = new Flipbook(scene, BlocksScene.SHEET, Heading.of(title, subtitle, options.settings(), scene.casting));
         }
         return book;
     }

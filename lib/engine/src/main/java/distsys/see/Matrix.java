@@ -1,5 +1,7 @@
 package distsys.see;
 
+import distsys.see.canvas.Tokens;
+import distsys.see.canvas.Tone;
 import distsys.see.html.HtmlCard;
 import distsys.see.text.Markup;
 import java.util.ArrayList;
@@ -19,7 +21,8 @@ public final class Matrix implements Shown {
         }
     }
 
-    private static final String TEXT = "padding:6px 12px;border:0;border-top:1px solid #e5e7eb;text-align:left;vertical-align:top;";
+    private static final String TEXT = "padding:6px 12px;border:0;border-top:1px solid " + Tokens.RULE
+            + ";text-align:left;vertical-align:top;";
 
     private final String title, rowName;
     private final List<String> columns = new ArrayList<>();
@@ -71,7 +74,8 @@ public final class Matrix implements Shown {
     }
 
     @Override public String html() {
-        String head = "padding:5px 12px;text-align:left;vertical-align:bottom;color:#5f6673;font-weight:500;font-size:13px;border:0;background:#fff";
+        String head = "padding:5px 12px;text-align:left;vertical-align:bottom;color:" + Tokens.MUTED
+                + ";font-weight:500;font-size:13px;border:0;background:none";
         var card = new HtmlCard("ds-matrix").title(title);
         if (!subtitle.isEmpty()) card.subtitle(subtitle);
         var out = new StringBuilder("<div style=\"overflow-x:auto\" tabindex=\"0\" role=\"group\" aria-label=\"the matrix: ").append(Markup.xml(title))
@@ -80,7 +84,7 @@ public final class Matrix implements Shown {
         for (String column : columns) out.append("<th scope=\"col\" style=\"").append(head).append("\">").append(Markup.xml(column)).append("</th>");
         out.append("</tr></thead><tbody>");
         rows.forEach((row, cells) -> {
-            out.append("<tr style=\"background:#fff\"><th scope=\"row\" style=\"").append(TEXT).append("font-weight:600;background:#fff;color:#1f2430\">").append(Markup.xml(row)).append("</th>");
+            out.append("<tr style=\"background:none\"><th scope=\"row\" style=\"").append(TEXT).append("font-weight:600;background:none;color:inherit\">").append(Markup.xml(row)).append("</th>");
             for (String column : columns) out.append(html(cells.get(column)));
             out.append("</tr>");
         });
@@ -88,8 +92,9 @@ public final class Matrix implements Shown {
     }
 
     private static String html(Cell cell) {
-        if (cell == null) return "<td style=\"" + TEXT + "background:#fff;color:#5f6673\">–</td>";
-        return "<td style=\"" + TEXT + (cell.well() ? "background:#eef7f4;color:#00664e" : "background:#fcefec;color:#a3240e;font-weight:600") + "\">" + Markup.xml(cell.text()) + "</td>";
+        if (cell == null) return "<td style=\"" + TEXT + "background:none;color:" + Tokens.MUTED + "\">–</td>";
+        return "<td style=\"" + TEXT + (cell.well() ? "background:" + Tone.DONE.tint() + ";color:" + Tone.DONE.strong() : "background:"
+                + Tone.HARM.tint() + ";color:" + Tone.HARM.strong() + ";font-weight:600") + "\">" + Markup.xml(cell.text()) + "</td>";
     }
 
     @Override public String toString() {

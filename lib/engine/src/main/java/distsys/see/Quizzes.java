@@ -1,5 +1,6 @@
 package distsys.see;
 
+import distsys.see.canvas.Tokens;
 import distsys.see.html.HtmlCard;
 import distsys.see.text.Markup;
 import distsys.trace.Plural;
@@ -50,7 +51,7 @@ public final class Quizzes implements Shown {
         var out = new StringBuilder("<ol style=\"margin:8px 0;padding-left:22px\">");
         for (Asked one : all) {
             out.append("<li style=\"margin:8px 0\">").append(Markup.xml(one.question()))
-                    .append("<details><summary style=\"cursor:pointer;color:#5f6673\">answer, from ")
+                    .append("<details><summary style=\"cursor:pointer;color:" + Tokens.MUTED + "\">answer, from ")
                     .append(Markup.xml(one.from())).append("</summary>").append(Markup.xml(one.answer())).append("</details></li>");
         }
         return card.title(title()).add(out + "</ol>").html();

@@ -1,9 +1,10 @@
 package distsys.see;
 
 import distsys.model.Copyable;
+import distsys.model.NodeId;
+import distsys.see.cast.Hints;
 import distsys.see.story.Story;
 import distsys.see.story.StoryOptions;
-import distsys.see.story.StoryPage;
 import distsys.see.text.Fields;
 import distsys.see.text.Log;
 import distsys.see.text.Note;
@@ -54,6 +55,7 @@ public final class RunStory extends Copyable<RunStory> implements Shown {
     private List<String> chosenFields;
     private Map<String, String> valueNames = Map.of();
     private UnaryOperator<String> quotes = UnaryOperator.identity(), entries = UnaryOperator.identity();
+    private Hints hints;
     private Story story;
 
     private RunStory(SpaceTime picture) {
@@ -76,6 +78,7 @@ public final class RunStory extends Copyable<RunStory> implements Shown {
                 .map(m -> Fields.among(names, m)).filter(Objects::nonNull).toList();
         story.title = picture.title().equals(Words.counts(trace)) ? null : picture.title();
         story.subtitle = picture.whatWasRun();
+        story.hints = picture.hints();
         story.notes = picture.notes();
         story.selected = picture.selected();
         for (Note n : story.notes) if (n.violation() && picture.selected() == null) story.selected = trace.event(n.seq());
@@ -101,6 +104,16 @@ public final class RunStory extends Copyable<RunStory> implements Shown {
         return with(s -> s.subtitle = picture.withPartial(whatWasRun));
     }
 
+    /** Colours the messages and entries that contain one of these words, as {@link SpaceTime#follow} does. */
+    public RunStory follow(String... values) {
+        return with(s -> s.hints = hints.following(values));
+    }
+
+    /** Draws these nodes, or followed values, as another thing, as {@link SpaceTime#icon} does. */
+    public RunStory icon(String names, String icon) {
+        return with(s -> s.hints = hints.withIcon(names, icon, trace.nodes().stream().map(NodeId::name).toList()));
+    }
+
     /**
      * Colours each node's line by this field; without it by the field that is an enum.
      *
@@ -113,7 +126,7 @@ public final class RunStory extends Copyable<RunStory> implements Shown {
     /**
      * Calls a value of the field that colours the lines by other words: {@code colour("tables").naming("{}", "knows of no table")}.
      *
-     * @param value as the legend has it
+     * @param value as the picture has it
      * @throws IllegalArgumentException if the field never has this value, naming those it has
      */
     public RunStory naming(String value, String words) {
@@ -209,7 +222,7 @@ public final class RunStory extends Copyable<RunStory> implements Shown {
         return new LogBlocks(this, trace, options());
     }
 
-    /** Leaves event numbers out of the picture. */
+    /** Leaves event numbers out of the list of steps. */
     public RunStory withoutNumbers() {
         return with(s -> s.hidesNumbers = true);
     }
@@ -306,7 +319,8 @@ public final class RunStory extends Copyable<RunStory> implements Shown {
 
     StoryOptions options() {
         return new StoryOptions(title, subtitle, part == null ? colour : part, colour, term, log, commit,
-                marks, hide, show, notes, selected, from, to, chosenFields, valueNames, quotes, entries, onlyTerms, hidesNumbers);
+                marks, hide, show, notes, selected, from, to, chosenFields, valueNames, quotes, entries, onlyTerms, hidesNumbers,
+                picture.settings(), picture.cast(hints), picture.isOrdered());
     }
 
     @Override public String text() {
@@ -315,7 +329,7 @@ public final class RunStory extends Copyable<RunStory> implements Shown {
 
     /** Of a run that {@link SpaceTime#isBlank is blank}, only why: the finding in the story's title has not come about. */
     @Override public String html() {
-        if (html == null) html = picture.isBlank() ? picture.html() : new StoryPage(story()).html();
+        if (html == null) html = picture.isBlank() ? picture.html() : story().flipbook().html();
         return html;
     }
 

@@ -1,6 +1,7 @@
 package distsys.see;
 
 import distsys.see.canvas.Sheet;
+import distsys.see.canvas.Tone;
 import distsys.see.chart.ChartData;
 import distsys.see.html.HtmlCard;
 import distsys.see.spacetime.Page;
@@ -163,7 +164,8 @@ public final class Showpiece implements Shown {
                 .subtitleOf((name.isEmpty() ? "" : "<bdi>" + Markup.xml(name) + "</bdi> · ") + (targets.isEmpty() ? "" : score()));
         var out = new StringBuilder("<ul style=\"list-style:none;margin:0 0 10px;padding:0\">");
         for (Target t : targets) {
-            out.append("<li style=\"margin:2px 0\"><span style=\"font-weight:600;color:").append(t.met() ? "#00795c\">✓ met" : "#b3270f\">✗ missed").append("</span> ")
+            out.append("<li style=\"margin:2px 0\"><span style=\"font-weight:600;color:").append(t.met() ? Tone.DONE.strong()
+                    + "\">✓ met" : Tone.HARM.strong() + "\">✗ missed").append("</span> ")
                     .append(Markup.xml(t.challenge() + " · " + t.what() + ": " + t.measured() + " (" + t.wanted() + ")")).append("</li>");
         }
         out.append("</ul>");

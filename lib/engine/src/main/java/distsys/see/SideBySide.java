@@ -1,5 +1,7 @@
 package distsys.see;
 
+import distsys.see.canvas.Tokens;
+import distsys.see.canvas.Tone;
 import distsys.see.html.HtmlCard;
 import distsys.see.spacetime.DiagramContent;
 import distsys.see.spacetime.EventList;
@@ -93,16 +95,16 @@ public final class SideBySide implements Shown {
 
     private String lines() {
         if (parting == null) return "";
-        String cell = "style=\"text-align:left;vertical-align:top;padding:3px 14px 3px 0;overflow-wrap:anywhere;background:%s;color:#1f2430\"";
+        String cell = "style=\"text-align:left;vertical-align:top;padding:3px 14px 3px 0;overflow-wrap:anywhere;background:%s\"";
         var out = new StringBuilder("<table style=\"border-collapse:collapse;margin-top:8px;font-size:13px;width:100%;table-layout:fixed\"><thead><tr>");
-        for (String name : List.of(nameA, nameB)) out.append("<th scope=\"col\" ").append(cell.formatted("#fff")).append('>').append(Markup.xml(name)).append("</th>");
+        for (String name : List.of(nameA, nameB)) out.append("<th scope=\"col\" ").append(cell.formatted(Tokens.PAPER)).append('>').append(Markup.xml(name)).append("</th>");
         out.append("</tr></thead><tbody>");
         int from = Math.max(0, place() - BEFORE), to = Math.min(Math.max(a.events().size(), b.events().size()), place() + AFTER);
         for (int i = from; i < to; i++) {
             out.append("<tr>");
             for (Trace t : List.of(a, b)) {
                 Event e = at(t, i);
-                out.append("<td ").append(cell.formatted(i == place() ? "#fff3c4" : "#fff")).append('>').append(i == place() ? "<strong>≠</strong> " : "")
+                out.append("<td ").append(cell.formatted(i == place() ? Tone.REST.tint() : Tokens.PAPER)).append('>').append(i == place() ? "<strong>≠</strong> " : "")
                         .append(e == null ? "–" : Markup.xml(EventList.line(t, e))).append("</td>");
             }
             out.append("</tr>");

@@ -4,6 +4,9 @@ import distsys.model.Copyable;
 import distsys.model.NodeId;
 import distsys.see.canvas.PixelCanvas;
 import distsys.see.canvas.Sheet;
+import distsys.see.cast.CastRun;
+import distsys.see.cast.Casting;
+import distsys.see.cast.Hints;
 import distsys.see.html.HtmlCard;
 import distsys.see.spacetime.Abridged;
 import distsys.see.spacetime.Detail;
@@ -59,12 +62,19 @@ public final class SpaceTime extends Copyable<SpaceTime> implements Shown {
     private Diagram diagram;
     /** What the run's trace lacks. What the author leaves out later is no part of this. */
     private final String partial;
+    private final String settings;
+    /** Before the author left out events or reworded messages. */
+    private final Trace original;
+    private Hints hints = Hints.NONE;
+    private boolean isOrdered;
 
     private SpaceTime(Trace trace) {
         this.trace = trace;
         title = Words.counts(trace);
         partial = Words.partial(trace);
-        subtitle = withPartial(Words.settings(trace));
+        original = trace;
+        settings = Words.settings(trace);
+        subtitle = withPartial(settings);
         window = Window.of(trace, 0, Long.MAX_VALUE);
     }
 
@@ -88,6 +98,25 @@ public final class SpaceTime extends Copyable<SpaceTime> implements Shown {
     /** What was run; without it the trace's settings. */
     public SpaceTime subtitle(String whatWasRun) {
         return with(s -> s.subtitle = withPartial(whatWasRun));
+    }
+
+    /**
+     * Colours each message that contains one of these words, and marks where each node first receives it. With one word, the node's lane
+     * is tinted from there. Words are matched whole, and before {@link #saying} rewords anything.
+     *
+     * @throws IllegalArgumentException if there are more than three
+     */
+    public SpaceTime follow(String... values) {
+        return with(s -> s.hints = hints.following(values));
+    }
+
+    /**
+     * Draws these nodes, or followed values, as another thing: {@code icon("n0 n1", "disk")}.
+     *
+     * @throws IllegalArgumentException if there is no such node or icon, naming those there are
+     */
+    public SpaceTime icon(String names, String icon) {
+        return with(s -> s.hints = hints.withIcon(names, icon, original.nodes().stream().map(NodeId::name).toList()));
     }
 
     /** For a reader's first diagram: it can be stepped through, and has no filters, no zoom and no shades for causality. */
@@ -143,7 +172,7 @@ public final class SpaceTime extends Copyable<SpaceTime> implements Shown {
         return mark(first(which, label), label);
     }
 
-    /** Points at an event where something goes wrong: a red triangle with an exclamation mark, and what is wrong in words. */
+    /** Points at an event where something goes wrong: a red callout that says what is wrong. */
     public SpaceTime violation(long seq, String label) {
         return noted(new Note(trace.event(seq).seq(), label, true));
     }
@@ -255,7 +284,7 @@ public final class SpaceTime extends Copyable<SpaceTime> implements Shown {
             nodes.add(node);
         }
         if (nodes.isEmpty()) throw new IllegalArgumentException("name at least one of the nodes " + trace.nodes());
-        return abridged(Abridged.toNodes(trace, nodes));
+        return abridged(Abridged.toNodes(trace, nodes)).with(s -> s.isOrdered = true);
     }
 
     /** Shows no states below the diagram. */
@@ -401,9 +430,26 @@ public final class SpaceTime extends Copyable<SpaceTime> implements Shown {
             boolean arguments = withArguments || !simple && drawn.needsArguments();
             var detail = new Detail(numbered, arguments, withFields || !fields.isEmpty() || reason != null);
             content = new DiagramContent(trace, title, subtitle, window, drawn, selected, notes, cut, fields, reason, simple, detail,
-                    warp(drawn));
+                    warp(drawn), settings, cast(hints), isOrdered);
         }
         return content;
+    }
+
+    /** Only the people who have a lane get a colour. */
+    CastRun cast(Hints given) {
+        return new CastRun(original, Casting.of(original, trace.nodes().stream().map(NodeId::name).toList(), given));
+    }
+
+    Hints hints() {
+        return hints;
+    }
+
+    String settings() {
+        return settings;
+    }
+
+    boolean isOrdered() {
+        return isOrdered;
     }
 
     Diagram diagram() {
@@ -442,8 +488,8 @@ public final class SpaceTime extends Copyable<SpaceTime> implements Shown {
     /** Null if it {@link #isBlank}. */
     @Override public byte[] png() {
         if (isBlank()) return null;
-        return isPart() ? PixelCanvas.smallPng(Sheet.DIAGRAM, canvas -> Figure.draw(canvas, diagram(), true))
-                : PixelCanvas.png(Sheet.DIAGRAM, canvas -> Figure.draw(canvas, diagram(), true));
+        return isPart() ? PixelCanvas.smallPng(Sheet.LANES, canvas -> Figure.draw(canvas, diagram()))
+                : PixelCanvas.png(Sheet.LANES, canvas -> Figure.draw(canvas, diagram()));
     }
 
     @Override public String toString() {

@@ -149,7 +149,7 @@ public final class StateGraph<S> implements Shown {
 
     @Override public String svg() {
         Graph graph = content();
-        var canvas = new SvgCanvas(Sheet.DIAGRAM);
+        var canvas = new SvgCanvas(Sheet.GRAPH);
         int height = GraphFigure.draw(canvas, graph);
         return canvas.document(0, Canvas.WIDTH, height, graph.title(), graph.description());
     }
@@ -160,7 +160,7 @@ public final class StateGraph<S> implements Shown {
 
     @Override public byte[] png() {
         Graph graph = content();
-        return PixelCanvas.png(Sheet.DIAGRAM, canvas -> GraphFigure.draw(canvas, graph));
+        return PixelCanvas.png(Sheet.GRAPH, canvas -> GraphFigure.draw(canvas, graph));
     }
 
     @Override public String toString() {

@@ -1,24 +1,22 @@
 package distsys.see;
 
-import distsys.see.canvas.Canvas;
-import distsys.see.canvas.PixelCanvas;
+import distsys.model.NodeId;
 import distsys.see.canvas.Sheet;
-import distsys.see.canvas.SvgCanvas;
+import distsys.see.cast.Casting;
+import distsys.see.cast.Heading;
 import distsys.see.html.HtmlCard;
-import distsys.see.html.Panes;
-import distsys.see.html.Scripts;
 import distsys.see.scene.Flipbook;
-import distsys.see.text.Hash;
 import distsys.see.text.Value;
 import distsys.see.text.Words;
+import distsys.see.timeline.IntervalScene;
 import distsys.see.timeline.LaneNames;
 import distsys.see.timeline.LanePlan;
-import distsys.see.timeline.Lanes;
 import distsys.see.timeline.StateRows;
 import distsys.see.view.Description;
 import distsys.see.view.MessagePattern;
 import distsys.see.view.Template;
 import distsys.trace.Event;
+import distsys.trace.Span;
 import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.List;
@@ -32,22 +30,24 @@ import java.util.stream.Stream;
  */
 public final class StateTimeline implements Shown {
 
-    private static final List<String> TONES = List.of("work", "wait", "harm", "good", "down");
+    private static final List<String> TONES = List.of("work", "wait", "harm", "good", "down", "fault");
 
     private final Trace trace;
     private final List<String> fields;
     private final String title, subtitle;
-    /** The plain picture of some fields; null once more than that has been asked for. */
-    private final StateRows rows;
+    /** Whether it is the plain picture of some fields, with nothing more asked for. */
+    private final boolean isPlain;
     private final LanePlan plan;
-    private Lanes lanes;
+    private Flipbook book;
+    private StateRows rows;
+    private String refusal;
 
-    private StateTimeline(Trace trace, List<String> fields, String title, String subtitle, StateRows rows, LanePlan plan) {
+    private StateTimeline(Trace trace, List<String> fields, String title, String subtitle, boolean isPlain, LanePlan plan) {
         this.trace = trace;
         this.fields = fields;
         this.title = title;
         this.subtitle = subtitle;
-        this.rows = rows;
+        this.isPlain = isPlain;
         this.plan = plan;
     }
 
@@ -59,35 +59,51 @@ public final class StateTimeline implements Shown {
     public static StateTimeline of(Trace trace, List<String> fields) {
         var plan = new LanePlan(List.of());
         String subtitle = Words.both(Words.plan(trace), Words.partial(trace));
-        if (fields.isEmpty()) return new StateTimeline(trace, List.of(), "States and waits over time", subtitle, null, plan);
-        var rows = new StateRows(trace, fields, 0, Math.max(1, trace.end()));
+        if (fields.isEmpty()) return new StateTimeline(trace, List.of(), "States and waits over time", subtitle, false, plan);
+        Span.of(trace, fields);     // refuses a field that no node has
         String first = "{" + fields.getFirst() + "}";
         String all = fields.stream().skip(1).map(field -> ", " + field + " {" + field + "}").reduce(first, String::concat);
         return new StateTimeline(trace, List.copyOf(fields), "Each node’s " + String.join(" and ", fields) + " over time",
-                Words.plan(trace), rows, plan.with(new LanePlan.States(Template.of(all + " | " + first))));
+                Words.plan(trace), true, plan.with(new LanePlan.States(Template.of(all + " | " + first))));
     }
 
     /** The finding: what the reader should see. */
     public StateTimeline title(String finding) {
-        return new StateTimeline(trace, fields, finding, subtitle, rows, plan);
+        return new StateTimeline(trace, fields, finding, subtitle, isPlain, plan);
     }
 
     /** What was run; by default, the run's settings. */
     public StateTimeline subtitle(String whatWasRun) {
-        return new StateTimeline(trace, fields, title, whatWasRun, rows, plan);
+        return new StateTimeline(trace, fields, title, whatWasRun, isPlain, plan);
     }
 
     /** Shows only this part of the run. Past its last event, a running node keeps its last state. */
     public StateTimeline between(Duration begin, Duration end) {
         if (begin.compareTo(end) >= 0) throw new IllegalArgumentException("between(from, to) needs a beginning that is before its end");
-        long from = begin.toNanos(), to = end.toNanos();
-        return new StateTimeline(trace, fields, title, subtitle, rows == null ? null : new StateRows(trace, fields, from, to),
-                plan.with(new LanePlan.Between(from, to)));
+        return keepingPlain(new LanePlan.Between(begin.toNanos(), end.toNanos()));
+    }
+
+    /** Colours the bars and arrows that contain one of these words, as {@link SpaceTime#follow} does. */
+    public StateTimeline follow(String... values) {
+        return keepingPlain(new LanePlan.Hinted(plan.hints().following(values)));
+    }
+
+    /** Draws these nodes, or followed values, as another thing, as {@link SpaceTime#icon} does. */
+    public StateTimeline icon(String names, String icon) {
+        return keepingPlain(new LanePlan.Hinted(plan.hints().withIcon(names, icon, nodes())));
+    }
+
+    private List<String> nodes() {
+        return trace.nodes().stream().map(NodeId::name).toList();
+    }
+
+    private StateTimeline keepingPlain(LanePlan.Part part) {
+        return new StateTimeline(trace, fields, title, subtitle, isPlain, plan.with(part));
     }
 
     private StateTimeline with(LanePlan.Part part) {
         LaneNames.check(trace, part);
-        return new StateTimeline(trace, fields, title, subtitle, null, plan.with(part));
+        return new StateTimeline(trace, fields, title, subtitle, false, plan.with(part));
     }
 
     /** A bar for as long as a node's fields give the same words: <code>states("price {price}")</code>. */
@@ -128,7 +144,7 @@ public final class StateTimeline implements Shown {
         return with(LanePlan.Flag.WAIT_GRAPH);
     }
 
-    /** A bar for each write until it is synced, and a cross where a crash loses it. */
+    /** A bar for each write until it is synced, and a note where a crash loses it. */
     public StateTimeline withDisk() {
         return with(LanePlan.Flag.DISK);
     }
@@ -156,7 +172,10 @@ public final class StateTimeline implements Shown {
         return with(new LanePlan.Messages(null, words));
     }
 
-    /** Colours the bars and arrows whose words begin with one of these texts. The tone is work, wait, harm, good or down. */
+    /**
+     * Colours the bars and arrows whose words begin with one of these texts. The tone is work, wait, good, down (at rest), fault, or harm,
+     * which is only for a violation.
+     */
     public StateTimeline tone(String tone, String... beginnings) {
         if (!TONES.contains(tone)) {
             throw new IllegalArgumentException("there is no tone \"" + tone + "\"; choose from " + String.join(", ", TONES));
@@ -174,7 +193,7 @@ public final class StateTimeline implements Shown {
         return with(LanePlan.Flag.BY_STEP);
     }
 
-    /** A line with these words at the first event that passes the test. */
+    /** Points with these words at the first event that passes the test. */
     public StateTimeline mark(Predicate<Event> event, String words) {
         return with(new LanePlan.Marked(new Description.Mark(event, words, false)));
     }
@@ -184,38 +203,38 @@ public final class StateTimeline implements Shown {
         return with(new LanePlan.Marked(new Description.Mark(event, words, true)));
     }
 
-    private Lanes lanes() {
-        if (lanes == null) lanes = new Lanes(trace, plan);
-        return lanes;
+    Flipbook flipbook() {
+        if (book != null) return book;
+        if (isPlain) {
+            var part = plan.all(LanePlan.Between.class).stream().findFirst().orElse(new LanePlan.Between(0, Math.max(1, trace.end())));
+            Casting casting = Casting.of(trace, nodes(), plan.hints());
+            rows = new StateRows(trace, fields, part.from(), part.to(), casting);
+            refusal = "";
+            book = new Flipbook(rows, Sheet.LANES, Heading.of(title, subtitle, Words.plan(trace), casting));
+        } else {
+            var scene = new IntervalScene(trace, plan);
+            refusal = scene.refusal();
+            book = new Flipbook(scene, Sheet.LANES, Heading.of(title, subtitle, Words.plan(trace), scene.casting()));
+        }
+        return book;
     }
 
-    Flipbook flipbook() {
-        return new Flipbook(lanes(), Sheet.scene("intervals.css"), title, subtitle);
+    private boolean isRefused() {
+        flipbook();
+        return !refusal.isEmpty();
     }
 
     @Override public String text() {
-        if (rows == null) return lanes().refusal().isEmpty() ? "timeline: " + flipbook().text() : lanes().refusal();
-        return "timeline: " + title + "\n" + subtitle + "\n" + String.join("\n", rows.lines());
+        if (isRefused()) return refusal;
+        return "timeline: " + (isPlain ? title + "\n" + subtitle + "\n" + String.join("\n", rows.lines()) : flipbook().text());
     }
 
     @Override public String html() {
-        if (rows == null) return lanes().refusal().isEmpty() ? flipbook().html() : HtmlCard.sentence(lanes().refusal());
-        var canvas = new SvgCanvas(Sheet.BUSY);
-        int height = rows.draw(canvas, 4);
-        String id = "dt" + Hash.of(text());
-        return Panes.card("ds-busy " + id, title, subtitle, text(), canvas, height, Scripts.busy(id));
+        return isRefused() ? HtmlCard.sentence(refusal) : flipbook().html();
     }
 
     @Override public byte[] png() {
-        if (rows == null) return lanes().refusal().isEmpty() ? flipbook().png() : null;
-        int height = rows.draw(new SvgCanvas(Sheet.BUSY), 72) + 12;
-        return PixelCanvas.png(Sheet.BUSY, canvas -> {
-            canvas.rectangle("card", 1, 1, Canvas.WIDTH - 2, height - 2, 10);
-            canvas.text("title", Panes.MARGIN, 38, Sheet.BUSY.fit("title", title, Panes.RIGHT - Panes.MARGIN));
-            canvas.text("sub", Panes.MARGIN, 60, Sheet.BUSY.fit("sub", subtitle, Panes.RIGHT - Panes.MARGIN));
-            rows.draw(canvas, 72);
-            return height;
-        });
+        return isRefused() ? null : flipbook().png();
     }
 
     @Override public String toString() {

@@ -7,7 +7,7 @@ import org.knowm.xchart.style.AxesChartStyler;
 import org.knowm.xchart.style.markers.Marker;
 
 /**
- * How every chart looks: the colours of Okabe and Ito, told apart also by dash and by marker; the bundled fonts; a few horizontal grid
+ * How every chart looks: the identity colours, told apart also by dash and by marker; the bundled fonts; a few horizontal grid
  * lines and nothing else. {@link Chart} uses it; a learner's own XChart gets it by {@code Style.apply(chart.getStyler())}.
  */
 public final class Style {

@@ -4,8 +4,9 @@ import distsys.see.canvas.Canvas;
 import distsys.see.canvas.PixelCanvas;
 import distsys.see.canvas.Sheet;
 import distsys.see.canvas.SvgCanvas;
+import distsys.see.cast.Hints;
 import distsys.see.timeline.Operations;
-import distsys.see.timeline.TimelineFigure;
+import distsys.see.timeline.OperationLanes;
 import java.util.List;
 import java.util.Objects;
 
@@ -34,7 +35,10 @@ public final class Timeline implements Shown {
     private final String title, subtitle, key;
     private final List<Bar> bars, points;
 
-    private Timeline(String title, String subtitle, String key, List<Bar> bars, List<Bar> points) {
+    private final Hints hints;
+
+    private Timeline(String title, String subtitle, String key, List<Bar> bars, List<Bar> points, Hints hints) {
+        this.hints = hints;
         this.title = title;
         this.subtitle = subtitle;
         this.key = key;
@@ -44,12 +48,17 @@ public final class Timeline implements Shown {
 
     /** The picture; its title is the finding. */
     public static Timeline of(String finding, String subtitle, List<Bar> bars) {
-        return new Timeline(finding, subtitle, "from call to return", List.copyOf(bars), List.of());
+        return new Timeline(finding, subtitle, "from call to return", List.copyOf(bars), List.of(), Hints.NONE);
     }
 
-    /** The same picture with other words in the legend for what a bar means, if the bars are not operations. */
+    /** The same picture with other words below the axis for what a bar means, if the bars are not operations. */
     public Timeline key(String words) {
-        return new Timeline(title, subtitle, Objects.requireNonNull(words, "key(…) needs the words for the legend."), bars, points);
+        return new Timeline(title, subtitle, Objects.requireNonNull(words, "key(…) needs the words for the legend."), bars, points, hints);
+    }
+
+    /** Colours the bars that contain one of these words, as {@link SpaceTime#follow} does. Otherwise each client has a colour. */
+    public Timeline follow(String... values) {
+        return new Timeline(title, subtitle, key, bars, points, hints.following(values));
     }
 
     /**
@@ -66,7 +75,7 @@ public final class Timeline implements Shown {
                 throw new IllegalArgumentException("“" + bar.words + "” cannot have a point at this position in the order.");
             }
         }
-        return new Timeline(title, subtitle, key, bars, List.copyOf(order));
+        return new Timeline(title, subtitle, key, bars, List.copyOf(order), hints);
     }
 
     private Operations content() {
@@ -82,17 +91,17 @@ public final class Timeline implements Shown {
     }
 
     @Override public String svg() {
-        var canvas = new SvgCanvas(Sheet.DIAGRAM);
-        int height = TimelineFigure.draw(canvas, content());
+        var canvas = new SvgCanvas(Sheet.LANES);
+        int height = new OperationLanes(content(), hints).draw(canvas);
         return canvas.document(0, Canvas.WIDTH, height, title, text());
     }
 
     @Override public String html() {
-        return TimelineFigure.html(content());
+        return new OperationLanes(content(), hints).html();
     }
 
     @Override public byte[] png() {
-        return PixelCanvas.png(Sheet.DIAGRAM, canvas -> TimelineFigure.draw(canvas, content()));
+        return PixelCanvas.png(Sheet.LANES, new OperationLanes(content(), hints)::draw);
     }
 
     @Override public String toString() {

@@ -56,13 +56,13 @@ public final class Topologies implements Shown {
     }
 
     @Override public String svg() {
-        var canvas = new SvgCanvas(Sheet.DIAGRAM);
+        var canvas = new SvgCanvas(Sheet.GRAPH);
         int height = content().draw(canvas);
         return canvas.document(0, Canvas.WIDTH, height, title, content().description());
     }
 
     @Override public byte[] png() {
-        return PixelCanvas.densePng(Sheet.DIAGRAM, content()::draw);
+        return PixelCanvas.densePng(Sheet.GRAPH, content()::draw);
     }
 
     @Override public String html() {

@@ -111,13 +111,13 @@ public final class Walk implements Shown {
 
     @Override public String svg() {
         WalkGraph walk = content();
-        var canvas = new SvgCanvas(Sheet.DIAGRAM);
+        var canvas = new SvgCanvas(Sheet.GRAPH);
         int height = WalkFigure.draw(canvas, walk, true);
         return canvas.document(0, Canvas.WIDTH, height, walk.title(), walk.description());
     }
 
     @Override public byte[] png() {
-        return PixelCanvas.png(Sheet.DIAGRAM, canvas -> WalkFigure.draw(canvas, content(), true));
+        return PixelCanvas.png(Sheet.GRAPH, canvas -> WalkFigure.draw(canvas, content(), true));
     }
 
     @Override public String html() {

@@ -67,6 +67,6 @@ function (id, why, places, evidence) {
     fit();
     new ResizeObserver(function () { requestAnimationFrame(fit); }).observe(img.parentNode);
   }
-  var STYLE = ".ID .ds-says{margin:8px 0 0;padding:8px 12px;border-radius:6px;background:#f5f7f9;min-height:1.45em}.ID g.pl{cursor:pointer}.ID g.pl:focus{outline:none}.ID g.pl:hover rect{filter:brightness(.97)}.ID g.pl.chosen rect{stroke-width:4}.ID g.pl:focus-visible rect{stroke:#1f2430;stroke-width:4}".replaceAll("ID", id);
+  var STYLE = ".ID .ds-says{margin:8px 0 0;padding:8px 12px;border-radius:6px;background:var(--ds-surface);min-height:1.45em}.ID g.pl{cursor:pointer}.ID g.pl:focus{outline:none}.ID g.pl:hover rect{filter:brightness(.97)}.ID g.pl.chosen rect{stroke-width:4}.ID g.pl:focus-visible rect{stroke:var(--ds-ink);stroke-width:4}".replaceAll("ID", id);
   document.querySelectorAll("." + id).forEach(function (root) { if (!root.dataset.live) { root.dataset.live = "1"; enliven(root); } });
 }

@@ -2,6 +2,8 @@ package distsys.judge.grade;
 
 import distsys.see.RunStory;
 import distsys.see.SpaceTime;
+import distsys.see.canvas.Tokens;
+import distsys.see.canvas.Tone;
 import distsys.see.text.Markup;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -14,8 +16,9 @@ import java.util.Map;
  */
 final class ReportHtml {
 
-    private static final String MUTED = "color:#5f6673;", SMALL = MUTED + "font-size:13px;", GREEN = "#00795c", RED = "#b3270f",
-            BLUE = "#0067a0", FOLD = "margin:0;padding:0;border:0;background:none;", SUMMARY = "cursor:pointer;padding:4px 0;";
+    private static final String MUTED = "color:" + Tokens.MUTED + ";", SMALL = MUTED
+            + "font-size:13px;", GREEN = Tone.DONE.strong(), RED = Tone.HARM.strong(),
+            BLUE = Tone.LEAD.strong(), FOLD = "margin:0;padding:0;border:0;background:none;", SUMMARY = "cursor:pointer;padding:4px 0;";
     /** As a JSON string. An output has 200 KB, which includes the plain text. */
     private static final int MOST_BYTES = 185_000;
 
@@ -49,8 +52,9 @@ final class ReportHtml {
     }
 
     private static String card(String data, String html) {
-        return tag("div class='ds-report'" + data, "box-sizing:border-box;max-width:1010px;margin:4px 0;color-scheme:light;background:#fff;"
-                + "color:#1f2430;border:1px solid #e5e7eb;border-radius:10px;padding:16px 20px;overflow-wrap:break-word;"
+        return tag("div class='ds-report'" + data, "box-sizing:border-box;max-width:1010px;margin:4px 0;color-scheme:light;background:none;"
+                + "color:" + Tokens.INK + ";border:1px solid " + Tokens.RULE
+                + ";border-radius:10px;padding:16px 20px;overflow-wrap:break-word;"
                 + "font:14px/1.45 Inter,\"Segoe UI\",Helvetica,Arial,sans-serif", html);
     }
 
@@ -102,9 +106,9 @@ final class ReportHtml {
         List<Stage> stages = attempt.answer().stages;
         for (int i = 0; i < stages.size(); i++) {
             String look = switch (attempt.stateOf(i)) {
-                case PASSED -> "background:#eef7f3;color:" + GREEN;
-                case FAILED -> "font-weight:600;color:#fff;background:" + BLUE;
-                case UNTESTED -> MUTED + "background:#f3f4f6";
+                case PASSED -> "background:" + Tone.DONE.tint() + ";color:" + GREEN;
+                case FAILED -> "font-weight:600;color:" + Tokens.PAPER + ";background:" + BLUE;
+                case UNTESTED -> MUTED + "background:" + Tokens.SURFACE;
             };
             out.append(text("span role='listitem'" + (attempt.stateOf(i) == Row.State.FAILED ? " aria-current='step'" : ""),
                     "display:inline-block;margin:4px 6px 0 0;padding:3px 12px;border-radius:14px;" + look,
@@ -125,7 +129,7 @@ final class ReportHtml {
     private static String verdict(boolean isGood, String label, String headline, String detail, String footnote) {
         String colour = isGood ? GREEN : RED;
         return tag("div", "margin:10px 0 6px;padding:9px 12px;border-radius:4px;border-left:4px solid " + colour + ";background:"
-                + (isGood ? "#eef7f3" : "#fdf3f1"),
+                + (isGood ? Tone.DONE.tint() : Tone.HARM.tint()),
                 text("div", "font-size:13px;font-weight:600;color:" + colour, (isGood ? "✓ " : "✗ ") + label)
                 + tag("div", "font-size:15px;white-space:pre-wrap", text("b", "", headline)
                         + Markup.xml(headline.isEmpty() ? detail : " " + detail))
@@ -139,7 +143,8 @@ final class ReportHtml {
         int uncovered = attempt.answer().uncovered(row).size();
         String html = tag("div" + data("solution", ""), "", "");
         for (int n = all; n > 0; n--) {
-            String hint = tag("div", "margin-bottom:4px;padding:7px 12px;border-radius:4px;background:#f3f6fb;white-space:pre-wrap",
+            String hint = tag("div", "margin-bottom:4px;padding:7px 12px;border-radius:4px;background:" + Tokens.SURFACE
+                    + ";white-space:pre-wrap",
                     prose(row.hints().get(n - 1)));
             html = fold(data("key", row.id()) + data("hint", "" + n) + (n <= uncovered ? " open" : ""), "font-weight:600;color:" + BLUE,
                     "Hint " + n + " of " + all, hint + html);
@@ -149,7 +154,7 @@ final class ReportHtml {
 
     private String rows(List<Row> rows) {
         var out = new StringBuilder();
-        for (Row row : rows) out.append(tag("div", "clear:both;padding:2px 0;border-top:1px solid #e5e7eb", row(row)));
+        for (Row row : rows) out.append(tag("div", "clear:both;padding:2px 0;border-top:1px solid " + Tokens.RULE, row(row)));
         return tag("div", "margin-top:10px", out.toString());
     }
 

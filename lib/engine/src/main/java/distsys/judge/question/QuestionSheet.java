@@ -5,6 +5,8 @@ import distsys.judge.question.Question.Marked;
 import distsys.see.Listing;
 import distsys.see.Shown;
 import distsys.see.SpaceTime;
+import distsys.see.canvas.Tokens;
+import distsys.see.canvas.Tone;
 import distsys.see.html.HtmlCard;
 import distsys.see.text.Markup;
 import distsys.trace.Event;
@@ -90,15 +92,15 @@ public final class QuestionSheet implements Shown {
             out.append("</li>");
         }
         out.append("</ol>");
-        if (marked == null) out.append("<div style='color:#5f6673'>").append(Markup.xml(how())).append("</div>");
+        if (marked == null) out.append("<div style='color:" + Tokens.MUTED + "'>").append(Markup.xml(how())).append("</div>");
         return card.title(title()).add(out.toString()).html() + (marked == null ? picture().html() : "");
     }
 
     private static void answer(StringBuilder out, Marked m) {
         String colour = switch (m.mark()) {
-            case RIGHT -> "#00795c";
-            case WRONG -> "#b3270f";
-            case UNCLEAR, NONE -> "#5f6673";
+            case RIGHT -> Tone.DONE.strong();
+            case WRONG -> Tone.HARM.strong();
+            case UNCLEAR, NONE -> Tokens.MUTED;
         };
         out.append("<br><span style='font-weight:650;color:").append(colour).append("'>").append(sign(m.mark())).append("</span> ")
                 .append(Markup.xml(m.said()));

@@ -4,6 +4,8 @@ import distsys.see.atlas.AtlasContent.Evidence;
 import distsys.see.atlas.AtlasContent.Place;
 import distsys.see.canvas.Sheet;
 import distsys.see.canvas.SvgCanvas;
+import distsys.see.canvas.Tokens;
+import distsys.see.canvas.Tone;
 import distsys.see.html.HtmlCard;
 import distsys.see.html.Sizes;
 import distsys.see.text.Hash;
@@ -50,14 +52,14 @@ public final class AtlasPage {
 
     private void evidence(StringBuilder out, int which, List<String> broken) {
         Evidence one = evidence.get(which);
-        out.append("<details class=\"ds-evidence\" data-e=\"").append(which).append("\" style=\"margin-top:8px\"><summary style=\"cursor:pointer\"><span style=\"color:#b3270f;font-weight:600\">✗ ")
-                .append(Markup.xml(String.join(", ", broken))).append("</span></summary><p style=\"margin:8px 0;padding:8px 12px;border-radius:6px;background:#fdecea;color:#1f2430\">")
+        out.append("<details class=\"ds-evidence\" data-e=\"").append(which).append("\" style=\"margin-top:8px\"><summary style=\"cursor:pointer\"><span style=\"color:" + Tone.HARM.strong() + ";font-weight:600\">✗ ")
+                .append(Markup.xml(String.join(", ", broken))).append("</span></summary><p style=\"margin:8px 0;padding:8px 12px;border-radius:6px;background:" + Tone.HARM.tint() + ";color:" + Tokens.INK + "\">")
                 .append(Markup.xml(one.sentence())).append("</p>");
         if (!one.spans().isEmpty()) {
             var canvas = new SvgCanvas(Sheet.ATLAS);
             int[] size = EvidenceFigure.draw(canvas, one);
             String words = "timeline of " + Plural.of(one.spans().size(), "operation") + ": " + one.sentence();
-            String svg = canvas.document(0, size[0], size[1], "timeline", words);
+            String svg = canvas.themed(0, size[0], size[1], "timeline", words);
             out.append("<div style=\"overflow-x:auto\" tabindex=\"0\" role=\"group\" aria-label=\"timeline\"><img alt=\"").append(Markup.xml(words)).append("\" width=\"").append(size[0]).append("\" height=\"").append(size[1])
                     .append("\" style=\"display:block;max-width:100%;height:auto;min-width:").append(Sizes.least(size[0]))
                     .append("px\" src=\"").append(Markup.dataUri(svg)).append("\"></div>");

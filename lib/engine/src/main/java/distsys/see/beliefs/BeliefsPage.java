@@ -2,9 +2,9 @@ package distsys.see.beliefs;
 
 import distsys.see.canvas.Sheet;
 import distsys.see.canvas.SvgCanvas;
+import distsys.see.html.HtmlCard;
 import distsys.see.html.Panes;
 import distsys.see.html.Scripts;
-import distsys.see.story.StoryPage;
 import distsys.see.text.Hash;
 import distsys.trace.Packed;
 import distsys.trace.Plural;
@@ -41,7 +41,7 @@ public final class BeliefsPage {
         List<String> steps = of.steps().stream().map(s -> rumour.step(s.event(), s.changes())).toList();
         String word = Packed.word("dsr1:", new BeliefsMatrix(of).all(BeliefsFigure.matrix(of)));
         String script = Scripts.beliefs(id, word, Integer.toString(of.chosen()));
-        String below = steps.isEmpty() ? "" : StoryPage.steps(steps) + table + script;
-        return Panes.card("ds-story " + id, of.title(), of.subtitle(), of.description(), canvas, height, below);
+        String below = steps.isEmpty() ? "" : HtmlCard.steps(steps) + table + script;
+        return Panes.card("ds-beliefs " + id, of.title(), of.subtitle(), of.description(), canvas, height, below);
     }
 }

@@ -7,6 +7,10 @@ import distsys.see.blocks.Copies.Row;
 import distsys.see.blocks.Copies.Status;
 import distsys.see.canvas.Canvas;
 import distsys.see.canvas.Sheet;
+import distsys.see.canvas.Tone;
+import distsys.see.cast.Cast;
+import distsys.see.cast.Casting;
+import distsys.see.cast.Hints;
 import distsys.see.html.Sizes;
 import distsys.see.scene.Scene;
 import java.util.Comparator;
@@ -33,6 +37,8 @@ public final class BlocksScene implements Scene {
         }
     }
 
+    public final Casting casting;
+
     private final List<Copies> frames;
     private final List<List<List<Piece>>> pieces;
     private final int key, origin, length, pitch, narrowest;
@@ -47,6 +53,8 @@ public final class BlocksScene implements Scene {
         this.frames = frames;
         this.origin = origin;
         pieces = frames.stream().map(Copies::pieces).toList();
+        casting = Casting.of(pieces.stream().flatMap(List::stream).flatMap(List::stream).map(piece -> piece.label().strip().split(" ")[0])
+                .distinct().toList(), Hints.NONE);
         length = frames.stream().mapToInt(Copies::length).max().orElse(0);
         pitch = HEIGHT + (frames.stream().flatMap(f -> f.rows().stream()).anyMatch(row -> row.committed() > 0) ? 24 : 8);
         hasRemarks = frames.stream().anyMatch(f -> !f.remarks().isEmpty());
@@ -134,16 +142,18 @@ public final class BlocksScene implements Scene {
         int[] x = pair.stream().mapToInt(p -> (window.x(p.from()) + window.x(p.to())) / 2).toArray();
         String words = "duplicate: stored again";
         int half = SHEET.width("word", words) / 2;
-        canvas.open("t", "work", 0, 0, Map.of());
+        canvas.open("t", "lead", 0, 0, Map.of());
         bracket(canvas, x[0], x[1], y - 22, y - 2);
         canvas.text("word-mid", Math.min((x[0] + x[1]) / 2, LEFT + room - half), y - 28, words);
         canvas.close();
     }
 
-    private static void row(Canvas canvas, Window window, Row row, List<Piece> pieces, int y) {
+    private void row(Canvas canvas, Window window, Row row, List<Piece> pieces, int y) {
         boolean isDown = row.status() == Status.CRASHED;
         String role = isDown && !row.isReader() ? "crashed" : row.role().equals(row.name()) ? "" : row.role();
-        canvas.text("who", Canvas.MARGIN, y + (role.isEmpty() ? 22 : 14), SHEET.fit("who", row.name(), NAMES - 4));
+        int icon = role.isEmpty() && SHEET.width("who", row.name()) + 28 <= NAMES ? 25 : 0;
+        if (icon > 0) Cast.body(canvas, casting.body(row.name()), Tone.REST, Canvas.MARGIN + 10, y + HEIGHT / 2, 26);
+        canvas.text("who", Canvas.MARGIN + icon, y + (role.isEmpty() ? 22 : 14), SHEET.fit("who", row.name(), NAMES - 4));
         canvas.text("axis", Canvas.MARGIN, y + 30, SHEET.fit("axis", role, NAMES - 4));
         int right = window.x(window.to()) - 2, end = window.x(row.blocks().size());
         canvas.rectangle("tint", LEFT, y, right - LEFT, HEIGHT, 5);
@@ -151,13 +161,13 @@ public final class BlocksScene implements Scene {
         for (Piece piece : pieces) if (!isDown || piece.mark() != Mark.MISSING) piece(canvas, window, piece, isDown && !row.isReader(), y);
         if (right - end > 56 && (isDown || pieces.isEmpty())) canvas.haloed("key", end + 6, y + 22, isDown ? "crashed" : "nothing");
         if (row.committed() <= window.from()) return;
-        canvas.open("t", "good", 0, 0, Map.of());
+        canvas.open("t", "done", 0, 0, Map.of());
         bracket(canvas, LEFT + 1, window.x(row.committed()) - 3, y + HEIGHT + 5, y + HEIGHT + 1);
         canvas.text("word-end", Math.max(LEFT + 70, window.x(row.committed()) - 3), y + HEIGHT + 19, "committed");
         canvas.close();
     }
 
-    private static void piece(Canvas canvas, Window window, Piece piece, boolean isDown, int y) {
+    private void piece(Canvas canvas, Window window, Piece piece, boolean isDown, int y) {
         int x = window.x(piece.from()), width = window.x(piece.to()) - x - 2;
         if (width <= 0) return;
         if (piece.mark() == Mark.DIFFERENT || piece.mark() == Mark.EXTRA) {
@@ -165,7 +175,7 @@ public final class BlocksScene implements Scene {
             return;
         }
         boolean repeats = piece.mark() == Mark.DUPLICATE;
-        String tone = piece.mark() == Mark.GAP ? "harm" : piece.mark() == Mark.MISSING ? "wait" : isDown ? "down" : "work";
+        String tone = piece.block() == null || isDown ? "rest" : tone(piece.label()).key();
         canvas.open("t", tone, x, y, Map.of());
         canvas.rectangle(piece.block() == null ? "hole" : repeats ? "solid" : "tint", 0, 0, width, HEIGHT, 5);
         for (int at = window.cell() - 1; at < width; at += window.cell()) canvas.line("notch", at, HEIGHT - 7, at, HEIGHT - 1);
@@ -173,6 +183,11 @@ public final class BlocksScene implements Scene {
         if (SHEET.width("word", label) > width - 2) label = piece.block() == null ? "–" : brief(piece.label());
         canvas.text(repeats ? "white-mid" : "word-mid", width / 2, 22, SHEET.fit("word", label, width));
         canvas.close();
+    }
+
+    /** An entry that is named after a person has that person's colour. */
+    private Tone tone(String label) {
+        return casting.phrases(label).stream().map(Casting.Phrase::tone).filter(tone -> tone != Tone.INK).findFirst().orElse(Tone.LEAD);
     }
 
     /** One box per entry if the label fits, so that they can be counted. The sign has its own line: before a label it reads as "not". */
@@ -183,7 +198,7 @@ public final class BlocksScene implements Scene {
             int width = window.x(i + step) - window.x(i) - 2;
             if (width <= 0) continue;
             String label = SHEET.width("word", piece.label()) > width - 2 ? brief(piece.label()) : piece.label();
-            canvas.open("t", "harm", window.x(i), y, Map.of());
+            canvas.open("t", "wait", window.x(i), y, Map.of());
             canvas.rectangle("box", 0, 0, width, HEIGHT, 5);
             canvas.text("word-mid", width / 2, LINE, SHEET.fit("word", label, width));
             canvas.text("word-mid", width / 2, 2 * LINE - 1, SHEET.width("word", verdict) > width - 2 ? verdict.substring(0, 1) : verdict);
@@ -201,7 +216,7 @@ public final class BlocksScene implements Scene {
         if (left == right) return;
         canvas.open("t", remark.tone(), 0, 0, Map.of());
         bracket(canvas, left + 1, right - 3, y + 4, y - 2);
-        String sign = remark.tone().equals("good") ? "ok" : remark.tone().equals("harm") ? "×" : "?";
+        String sign = remark.tone().equals("done") ? "ok" : remark.tone().equals("wait") ? "?" : "×";
         for (String line : SHEET.wrap("word", right - left < 60 ? sign : remark.words(), Math.max(70, right - left), lines).split("\n")) {
             baseline += LINE;
             canvas.text("word-mid", (left + right) / 2 - 1, baseline, line);

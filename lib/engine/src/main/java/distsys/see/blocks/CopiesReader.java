@@ -179,7 +179,7 @@ public final class CopiesReader {
         boolean ok = e.type().equals(settings.replies().getFirst()), isTraced = cause.kind() == Kind.DELIVER;
         if (isTraced && !open.contains(cause.seq())) return;
         requests.computeIfPresent(isTraced ? cause.seq() : open.getLast(), (_, was) ->
-                new Remark(was.from(), was.to(), ok ? "good" : "harm", e.node().name() + " is told: " + (ok ? "done" : "failed")));
+                new Remark(was.from(), was.to(), ok ? "done" : "rest", e.node().name() + " is told: " + (ok ? "done" : "failed")));
     }
 
     private Copies frame(long time) {

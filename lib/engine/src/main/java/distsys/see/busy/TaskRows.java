@@ -126,7 +126,7 @@ public final class TaskRows implements Scene {
             Row row = of.shown.get(i);
             int y = y(i), height = y(i + 1) - y - Math.max(1, pitch / 7), middle = y + height / 2;
             boolean isOuter = (i == 0 || i == of.shown.size() - 1) && (slow < 0 || Math.abs(y - y(slow)) > LABELLED_ROW + 4);
-            canvas.open("row", i == slow ? "harm" : "", 0, 0, Map.of());
+            canvas.open("row", i == slow ? "fault" : "", 0, 0, Map.of());
             if (i == slow || isOuter || pitch >= 14) {
                 String name = SHEET.fit("word", row.node().name(), left - Canvas.MARGIN - 6);
                 canvas.text(i == slow ? "word-end" : "axis-end", left - 6, middle + 5, name);
@@ -179,7 +179,7 @@ public final class TaskRows implements Scene {
             if (crashed > 0) {
                 String words = Plural.of(crashed, "machine") + (crashed == 1 ? " crashes" : " crash");
                 int width = SHEET.width("word", words);
-                word("harm", Math.max(Canvas.MARGIN, Math.min(x(crashes.getFirst()) - width / 2, endX - width - 10)), top - 26, words);
+                word("fault", Math.max(Canvas.MARGIN, Math.min(x(crashes.getFirst()) - width / 2, endX - width - 10)), top - 26, words);
             }
             for (int i = 0; crashed > 0 && i < of.shown.size(); i++) {
                 for (Down down : downs(i)) {
@@ -192,7 +192,7 @@ public final class TaskRows implements Scene {
                 String words = SHEET.fit("word", of.kind(phase.kind()), 160) + (seen.add(phase.kind()) ? "" : " again");
                 int x = Math.max(free, x(phase.from())), width = SHEET.width("word", words);
                 if (phase.from() > now || x > x(phase.from()) + 20 || x + width > right) continue;
-                word("work", x, top - 8, words);
+                word("lead", x, top - 8, words);
                 free = x + width + 8;
             }
         }

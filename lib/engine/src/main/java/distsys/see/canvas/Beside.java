@@ -22,7 +22,7 @@ public final class Beside {
             spots.add(new Spot(route.x2() + 10, route.y2() - 1, Corner.BOTTOM_LEFT));
             spots.add(new Spot(route.x2() + 10, route.y2() + 1, Corner.TOP_LEFT));
         }
-        boolean down = route.y2() > route.y1();
+        boolean down = route.y2() > route.y1() == route.x2() >= route.x1();
         for (double share : ALONG) {
             Point p = route.at(share);
             if (route.y1() == route.y2()) {

@@ -22,6 +22,11 @@ public interface Canvas {
     /** Opens a group of shapes at an offset; its tone chooses among the rules of the sheet. */
     void open(String type, String tone, int x, int y, Map<String, String> attributes);
 
+    /** Opens a group whose shapes take their colours from this tone. */
+    default void open(Tone tone) {
+        open(tone.key(), "", 0, 0, Map.of());
+    }
+
     /** Opens a group of shapes at an offset, turned clockwise around it. */
     void turn(int x, int y, int degrees);
 
@@ -40,6 +45,12 @@ public interface Canvas {
 
     void polygon(String look, int... xy);
 
+    /** @param data an SVG path in whole numbers, with the commands M, L, Q, C and Z in either case; only L takes several points */
+    void path(String look, String data);
+
+    /** One of an icon's {@link Icon#layers}, in a square of this size around x, y. */
+    void icon(String look, Icon icon, int layer, int x, int y, int size);
+
     void circle(String look, int x, int y, int radius);
 
     /**
@@ -53,7 +64,7 @@ public interface Canvas {
     /** A text with its base line at y. */
     void text(String look, int x, int y, String text);
 
-    /** A text that stays readable over lines: with a white edge. */
+    /** A text that stays readable over lines: with an edge in the colour of the paper. */
     void haloed(String look, int x, int y, String text);
 
     /** Shapes that something else has drawn, with their own looks; what leaves the rectangle is cut off. */

@@ -199,8 +199,13 @@ public final class Labels {
         return Route.straight(x, y, end.x(), end.y());
     }
 
+    public boolean runsThroughWords(Route line) {
+        for (Box b : words) if (line.crosses(b)) return true;
+        return false;
+    }
+
     private double cost(Route leader, Point target) {
-        for (Box b : words) if (leader.crosses(b)) return Double.MAX_VALUE;
+        if (runsThroughWords(leader)) return Double.MAX_VALUE;
         double cost = Math.hypot(leader.x1() - target.x(), leader.y1() - target.y());
         Box own = Box.around(target, 1);
         for (Box b : reserved) if (!b.overlaps(own) && leader.crosses(b)) cost += OVER_RESERVED;
@@ -250,7 +255,13 @@ public final class Labels {
         return new Placed(p.look(), p.text(), p.x() + shift, p.y(), new Box(b.x() + shift, b.y(), b.width(), b.height()), null);
     }
 
-    private boolean free(Box b) {
+    /** Something that is placed by other rules, such as a speech bubble, has taken this room. */
+    public void take(Box box) {
+        words.add(box);
+    }
+
+    /** Whether the box is in the picture, and clear of all words and of all that is reserved. */
+    public boolean free(Box b) {
         if (b.x() < area.x() || b.x() + b.width() > area.x() + area.width()) return false;
         if (b.y() < area.y() || b.y() + b.height() > area.y() + area.height()) return false;
         for (Box t : reserved) if (t.overlaps(b)) return false;
@@ -267,7 +278,7 @@ public final class Labels {
     }
 
     /** How many lines run through the letters. */
-    private int crossings(Box b) {
+    public int crossings(Box b) {
         Box letters = b.grown(1 - GAP, -1);
         int n = 0;
         for (Segment s : lines) if (s.route().crosses(letters)) n++;

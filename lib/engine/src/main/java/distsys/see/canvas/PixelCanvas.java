@@ -76,12 +76,12 @@ public final class PixelCanvas implements Canvas {
 
     @Override public void open(String type, String tone, int x, int y, Map<String, String> attributes) {
         transforms.push(g.getTransform());
-        tones.push(tone);
+        tones.push((tones.isEmpty() ? "" : tones.peek() + " ") + type + " " + tone);
         g.translate(x, y);
     }
 
     @Override public void turn(int x, int y, int degrees) {
-        open("", tones.isEmpty() ? NO_TONE : tones.peek(), x, y, Map.of());
+        open("", "", x, y, Map.of());
         double angle = Math.toRadians(degrees), cos = StrictMath.cos(angle), sin = StrictMath.sin(angle);
         g.transform(new AffineTransform(cos, sin, -sin, cos, 0, 0));
     }
@@ -105,6 +105,15 @@ public final class PixelCanvas implements Canvas {
         for (int i = 2; i < xy.length; i += 2) path.lineTo(xy[i], xy[i + 1]);
         path.closePath();
         paint(look, path);
+    }
+
+    @Override public void path(String look, String data) {
+        paint(look, PathData.parse(data));
+    }
+
+    @Override public void icon(String look, Icon icon, int layer, int x, int y, int size) {
+        double scale = (double) size / Icon.UNITS;
+        paint(look, PathData.parse(icon.layers().get(layer)).createTransformedShape(new AffineTransform(scale, 0, 0, scale, x, y)));
     }
 
     @Override public void circle(String look, int x, int y, int radius) {
@@ -133,7 +142,7 @@ public final class PixelCanvas implements Canvas {
 
     @Override public void haloed(String look, int x, int y, String text) {
         Shape outline = outline(look, x, y, text);
-        use(Color.WHITE);
+        use(new Color(Tokens.rgb("paper")));
         g.setStroke(new BasicStroke(4, BasicStroke.CAP_ROUND, BasicStroke.JOIN_ROUND));
         g.draw(outline);
         use(color(rule(look).get("fill")));
@@ -190,10 +199,11 @@ public final class PixelCanvas implements Canvas {
     private static BasicStroke stroke(Map<String, String> rule) {
         float width = (float) Sheet.pixels(rule.getOrDefault("stroke-width", "1"));
         int cap = "round".equals(rule.get("stroke-linecap")) ? BasicStroke.CAP_ROUND : BasicStroke.CAP_BUTT;
+        int join = "round".equals(rule.get("stroke-linejoin")) ? BasicStroke.JOIN_ROUND : BasicStroke.JOIN_MITER;
         String dash = rule.get("stroke-dasharray");
-        if (dash == null) return new BasicStroke(width, cap, BasicStroke.JOIN_MITER);
+        if (dash == null) return new BasicStroke(width, cap, join);
         String[] parts = dash.split(" ");
-        return new BasicStroke(width, cap, BasicStroke.JOIN_MITER, 10, new float[] {Float.parseFloat(parts[0]), Float.parseFloat(parts[1])}, 0);
+        return new BasicStroke(width, cap, join, 10, new float[] {Float.parseFloat(parts[0]), Float.parseFloat(parts[1])}, 0);
     }
 
     private static Color color(String css) {

@@ -54,6 +54,11 @@ public record Route(int x1, int y1, int x2, int y2, int bow, int lift) {
         return best;
     }
 
+    /** Mirrored in the diagonal, for a picture in which time runs downwards. */
+    public Route transposed() {
+        return new Route(y1, x1, y2, x2, -lift, -bow);
+    }
+
     /** Whether the dot is on a line between the two ends. */
     boolean passes(Point dot) {
         return dot.y() > Math.min(y1, y2) && dot.y() < Math.max(y1, y2);
@@ -104,7 +109,7 @@ public record Route(int x1, int y1, int x2, int y2, int bow, int lift) {
 
     public boolean crosses(Labels.Box b) {
         if (Math.max(x1, x2) + Math.max(0, bow) < b.x() || Math.min(x1, x2) + Math.min(0, bow) > b.x() + b.width()) return false;
-        if (Math.max(y1, y2) < b.y() || Math.min(y1, y2) - lift > b.y() + b.height()) return false;
+        if (Math.max(y1, y2) - Math.min(0, lift) < b.y() || Math.min(y1, y2) - Math.max(0, lift) > b.y() + b.height()) return false;
         double n = pieces();
         for (int i = 0; i < n; i++) if (crosses(x(i / n), y(i / n), x((i + 1) / n), y((i + 1) / n), b)) return true;
         return false;

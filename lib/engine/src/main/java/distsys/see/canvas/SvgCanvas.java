@@ -2,10 +2,13 @@ package distsys.see.canvas;
 
 import distsys.see.text.Hash;
 import distsys.see.text.Markup;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 
@@ -18,6 +21,12 @@ public final class SvgCanvas implements Canvas {
     private final Sheet sheet;
     private final StringBuilder out = new StringBuilder();
     private final Set<String> looks = new HashSet<>();
+    /** The classes of the groups, by which rules are chosen. */
+    private final Set<String> groups = new HashSet<>();
+    /** The path of each layer of an icon that was drawn, by its id. */
+    private final Map<String, String> icons = new TreeMap<>();
+    /** The colours of {@link #painted} shapes, as {@code 0xRRGGBB}. */
+    private final Set<Integer> paints = new TreeSet<>();
     private boolean keepsWidths;
 
     public SvgCanvas(Sheet sheet) {
@@ -34,13 +43,59 @@ public final class SvgCanvas implements Canvas {
         return sheet;
     }
 
-    /** The whole picture from {@code left} on, with a name and a description for those who do not see it. */
+    /** The whole picture from {@code left} on, with a name and a description for those who do not see it. It is light in any theme. */
     public String document(int left, int width, int height, String title, String description) {
+        return document(left, width, height, title, description, Tokens.light(sheet.css(looks, groups)));
+    }
+
+    /**
+     * The same as the address of an image that follows its page's theme. An image's preferred scheme is that of its element:
+     * https://drafts.csswg.org/css-color-adjust/#color-scheme-effect. It has its own paper, in case a browser passes on another.
+     */
+    public String address(int left, int width, int height, String title, String description) {
+        return Markup.dataUri(themed(left, width, height, title, description));
+    }
+
+    /** The document behind that address. */
+    public String themed(int left, int width, int height, String title, String description) {
+        String css = "svg:root{color-scheme:light dark;background:var(--ds-paper)}" + sheet.css(looks, groups) + paintRules();
+        return document(left, width, height, title, description, Tokens.themed(css));
+    }
+
+    /** Painted shapes have their light colours as attributes, which any rule overrides. */
+    private String paintRules() {
+        var rules = new StringBuilder();
+        for (int rgb : paints) {
+            String token = Tokens.named(rgb);
+            if (token == null) continue;
+            for (String property : List.of("fill", "stroke")) {
+                rules.append(".%s [%s=\"#%06x\"]{%s:var(--ds-%s)}".formatted(sheet.scope(), property, rgb, property, token));
+            }
+        }
+        return rules.toString();
+    }
+
+    private String document(int left, int width, int height, String title, String description, String css) {
         String id = Hash.of(title, description, out.toString());
         return ("<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"%s\" viewBox=\"%d 0 %d %d\" width=\"%d\" height=\"%d\" role=\"img\""
-                + " aria-label=\"%s\" aria-describedby=\"d%s\"><title>%s</title><desc id=\"d%s\">%s</desc><style>%s</style>%s</svg>")
-                .formatted(sheet.scope(), left, width, height, width, height, Markup.xml(title), id, Markup.xml(title), id, Markup.xml(description),
-                        sheet.css(looks), out);
+                + " aria-label=\"%s\" aria-describedby=\"d%s\"><title>%s</title><desc id=\"d%s\">%s</desc><style>%s</style>%s%s</svg>")
+                .formatted(sheet.scope(), left, width, height, width, height, Markup.xml(title), id, Markup.xml(title), id,
+                        Markup.xml(description), css, definitions(), out);
+    }
+
+    /** The element that defines the icons to which {@link #shapes} refer; empty if there are none. */
+    public String definitions() {
+        if (icons.isEmpty()) return "";
+        var defs = new StringBuilder("<defs>");
+        icons.forEach((id, data) -> defs.append("<path id=\"").append(id).append("\" d=\"").append(data).append("\"/>"));
+        return defs.append("</defs>").toString();
+    }
+
+    /** Takes the shapes off the canvas, which goes on collecting their icons. */
+    public String takeShapes() {
+        String shapes = out.toString();
+        out.setLength(0);
+        return shapes;
     }
 
     /** The shapes so far, without a document around them. */
@@ -49,6 +104,8 @@ public final class SvgCanvas implements Canvas {
     }
 
     @Override public void open(String type, String tone, int x, int y, Map<String, String> attributes) {
+        groups.add(type);
+        Collections.addAll(groups, tone.split(" "));
         out.append("<g class=\"").append(type).append(tone.isEmpty() || tone.equals(Canvas.NO_TONE) ? "" : " " + tone).append('"');
         if (x != 0 || y != 0) out.append(" transform=\"translate(").append(x).append(' ').append(y).append(")\"");
         attributes.forEach((name, value) -> attribute(name, value));
@@ -140,12 +197,21 @@ public final class SvgCanvas implements Canvas {
             out.append("<path d=\"");
             do SvgPath.write(out, shapes.get(i++).shape()); while (i < shapes.size() && shapes.get(i).looksLike(first));
             SvgPath.paint(out.append('"'), first);
+            paints.add(first.colour().getRGB() & 0xFFFFFF);
             out.append("/>");
         }
         out.append("</svg>");
     }
 
-    private void path(String look, String d) {
+    @Override public void icon(String look, Icon icon, int layer, int x, int y, int size) {
+        String id = "ds-" + icon.key() + layer;
+        icons.putIfAbsent(id, icon.layers().get(layer));
+        looks.add(look);
+        out.append("<use class=\"").append(look).append("\" href=\"#").append(id).append("\" transform=\"translate(").append(x).append(' ')
+                .append(y).append(") scale(").append(1_000 * size / Icon.UNITS / 1_000.0).append(")\"/>");
+    }
+
+    @Override public void path(String look, String d) {
         looks.add(look);
         out.append("<path class=\"").append(look).append("\" d=\"").append(d).append("\"/>");
     }

@@ -2,6 +2,7 @@ package distsys.see.chart;
 
 import distsys.see.canvas.Fonts;
 import distsys.see.canvas.Metrics;
+import distsys.see.canvas.Tokens;
 import java.awt.BasicStroke;
 import java.awt.Color;
 import java.awt.Font;
@@ -16,15 +17,15 @@ import org.knowm.xchart.style.markers.SeriesMarkers;
  */
 public final class Looks {
 
-    static final Color INK = Color.decode("#1f2430"), MUTED = Color.decode("#5f6673"), GRID = Color.decode("#e8eaee"),
+    static final Color INK = token("ink"), MUTED = token("muted"), GRID = token("rule"), GROUND = token("paper"),
             CLEAR = new Color(255, 255, 255, 0);
 
     /** The number of every series that a paper printed. */
     static final int PAPER = -1;
 
     private static final float[] PAPER_DASH = {6, 5};
-    private static final Color[] COLOURS = {Color.decode("#0072B2"), Color.decode("#D55E00"), Color.decode("#009E73"),
-            Color.decode("#CC79A7"), Color.decode("#56B4E9"), Color.decode("#6b7280")};
+    /** From the fifth on, series differ only in dashes and markers. */
+    private static final Color[] COLOURS = {token("id1"), token("id2"), token("id3"), token("rest"), token("id1"), token("id2")};
     private static final float[][] DASHES = {null, {9, 4}, {2.5f, 3}, {9, 3, 2, 3}, {5, 3}, {14, 4}};
     private static final Marker[] MARKERS = {SeriesMarkers.CIRCLE, SeriesMarkers.SQUARE, SeriesMarkers.TRIANGLE_UP, SeriesMarkers.DIAMOND,
             SeriesMarkers.TRIANGLE_DOWN, SeriesMarkers.CROSS};
@@ -64,10 +65,10 @@ public final class Looks {
         style.setChartFontColor(INK);
         style.setAxisTickLabelsColor(MUTED);
         style.setAxisTickMarksColor(MUTED);
-        style.setChartBackgroundColor(Color.WHITE);
-        style.setPlotBackgroundColor(Color.WHITE);
+        style.setChartBackgroundColor(GROUND);
+        style.setPlotBackgroundColor(GROUND);
         style.setPlotBorderVisible(false);
-        style.setLegendBorderColor(Color.WHITE);
+        style.setLegendBorderColor(GROUND);
         style.setPlotGridVerticalLinesVisible(false);
         style.setPlotGridLinesColor(GRID);
         style.setPlotGridLinesStroke(new BasicStroke(1));
@@ -99,5 +100,9 @@ public final class Looks {
         style.setAxisTickLabelsColor(CLEAR);
         style.setToolTipsEnabled(false);
         return chart;
+    }
+
+    private static Color token(String name) {
+        return new Color(Tokens.rgb(name));
     }
 }

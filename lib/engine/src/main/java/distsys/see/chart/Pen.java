@@ -2,6 +2,7 @@ package distsys.see.chart;
 
 import distsys.see.canvas.Canvas;
 import distsys.see.canvas.Recorder;
+import distsys.see.canvas.Tokens;
 import distsys.see.chart.Series.Role;
 import java.awt.BasicStroke;
 import java.awt.Color;
@@ -81,7 +82,7 @@ record Pen(Color colour, BasicStroke stroke, Marker marker, Marks marks, boolean
             lines.append(new Line2D.Double(left, y, right, y), false);
         }
         if (lines.getCurrentPoint() == null) return;
-        g.setColor(new Color(255, 255, 255, 150));
+        g.setColor(new Color(150 << 24 | Tokens.rgb("paper"), true));
         g.setStroke(new BasicStroke(2));
         g.draw(lines);
     }

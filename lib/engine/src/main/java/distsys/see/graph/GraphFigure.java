@@ -37,14 +37,14 @@ public final class GraphFigure {
         values = graph.hasValence() ? graph.values() : List.of();
         left = Canvas.MARGIN - spare;
         right = Sizes.right(at.width) + spare;
-        labels = new Labels(Sheet.DIAGRAM, new Labels.Box(left, top, right - left, at.bottom + 30 - top));
+        labels = new Labels(Sheet.GRAPH, new Labels.Box(left, top, right - left, at.bottom + 30 - top));
     }
 
     /** Draws it in its card, and returns the height. */
     public static int draw(Canvas canvas, Graph graph) {
         var layout = new GraphColumns(graph, TOP);
         // The card lies behind all else, and its height is known only in the end: the first of two passes only measures.
-        int height = Math.max(new GraphFigure(new SvgCanvas(Sheet.DIAGRAM), layout, TOP - 16, 16).all(), layout.bottom + 24) + 22;
+        int height = Math.max(new GraphFigure(new SvgCanvas(Sheet.GRAPH), layout, TOP - 16, 16).all(), layout.bottom + 24) + 22;
         HtmlCard.draw(canvas, graph.title(), graph.subtitle(), height);
         new GraphFigure(canvas, layout, TOP - 16, 16).all();
         return height;
@@ -54,7 +54,7 @@ public final class GraphFigure {
     public static String html(Graph graph) {
         var words = new StringBuilder("<ol>");
         graph.listing().forEach(line -> words.append("<li>").append(Markup.xml(line)).append("</li>"));
-        var sizes = new Sizes(Sheet.DIAGRAM, graph.title(), graph.description(), width -> fitted(graph, width));
+        var sizes = new Sizes(Sheet.GRAPH, graph.title(), graph.description(), width -> fitted(graph, width));
         return HtmlCard.figure(graph.title(), graph.subtitle(), sizes.html(graph.text()),
                 "The " + Plural.of(graph.size(), "state") + " in words", words + "</ol>");
     }
@@ -101,7 +101,7 @@ public final class GraphFigure {
         canvas.rectangle(graph.isBad(i) ? "dot" : end ? "up" : "chip", x, top, at.boxWidth, at.boxHeight, end ? 20 : 6);
         if (graph.hasValence()) Valences.sign(canvas, values, graph.open(i), x + PADDING + Valences.SIGN - 2, at.y[i]);
         for (String line : graph.lines(i)) {
-            String fitted = Sheet.DIAGRAM.fit("mono", line, at.boxWidth - at.signWidth - PADDING);
+            String fitted = Sheet.GRAPH.fit("mono", line, at.boxWidth - at.signWidth - PADDING);
             canvas.text("mono", x + PADDING + at.signWidth, baseline, fitted);
             baseline += GraphLayout.LINE;
         }
@@ -114,7 +114,7 @@ public final class GraphFigure {
         String word = bad ? graph.badWord() : start ? "start" : graph.isEnd(i) ? "end" : "";
         if (word.isEmpty()) return;
         String look = bad ? "badname" : "key";
-        int sign = bad ? 26 : 0, width = Sheet.DIAGRAM.width(look, word) + sign, base = at.wordBase(i);
+        int sign = bad ? 26 : 0, width = Sheet.GRAPH.width(look, word) + sign, base = at.wordBase(i);
         int x = Math.max(left, Math.min(at.x[i] - width / 2, right - width));
         if (bad) violation(x, base);
         canvas.haloed(look, x + sign, base, word);

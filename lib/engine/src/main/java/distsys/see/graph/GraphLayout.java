@@ -37,7 +37,7 @@ abstract sealed class GraphLayout permits GraphColumns, GraphRows {
         int wide = 0, lines = 0;
         for (int i = 0; i < graph.size(); i++) {
             lines = Math.max(lines, graph.lines(i).size());
-            for (String line : graph.lines(i)) wide = Math.max(wide, Sheet.DIAGRAM.width("mono", line));
+            for (String line : graph.lines(i)) wide = Math.max(wide, Sheet.GRAPH.width("mono", line));
         }
         boxWidth = wide + signWidth + 2 * PADDING;
         boxHeight = lines * LINE + 2 * PADDING - 4;

@@ -48,16 +48,16 @@ final class GraphRows extends GraphLayout {
     }
 
     private static int laneWidth(Edge e) {
-        return 14 + broken(e).lines().mapToInt(line -> Sheet.DIAGRAM.width("lb", line)).max().orElse(0);
+        return 14 + broken(e).lines().mapToInt(line -> Sheet.GRAPH.width("lb", line)).max().orElse(0);
     }
 
     /** Its name in short lines, if it can be broken between words. */
     private static String broken(Edge e) {
         for (int width = NAME - 20; width <= 2 * NAME; width += 20) {
-            String text = Sheet.DIAGRAM.wrap("lb", e.label(), width, 3);
+            String text = Sheet.GRAPH.wrap("lb", e.label(), width, 3);
             if (text.replace('\n', ' ').equals(e.label())) return text;
         }
-        return Sheet.DIAGRAM.wrap("lb", e.label(), 2 * NAME, 3);
+        return Sheet.GRAPH.wrap("lb", e.label(), 2 * NAME, 3);
     }
 
     @Override List<Route> pieces(Edge e) {

@@ -60,13 +60,13 @@ public record Networks(String title, String subtitle, List<Topology> all) {
     public String html() {
         var words = new StringBuilder("<ul>");
         for (Topology d : all) words.append("<li>").append(Markup.xml(d.summary())).append("</li>");
-        var sizes = new Sizes(Sheet.DIAGRAM, title, description(), width -> new Sizes.Fitted(width, canvas -> networks(canvas, width, 8)));
+        var sizes = new Sizes(Sheet.GRAPH, title, description(), width -> new Sizes.Fitted(width, canvas -> networks(canvas, width, 8)));
         return HtmlCard.figure(title, subtitle, sizes.html(text()), "In words", words + "</ul>");
     }
 
     /** Draws it in its card, and returns the height. */
     public int draw(Canvas canvas) {
-        int height = networks(new SvgCanvas(Sheet.DIAGRAM), Sizes.WIDE, TOP) + GAP;
+        int height = networks(new SvgCanvas(Sheet.GRAPH), Sizes.WIDE, TOP) + GAP;
         HtmlCard.draw(canvas, title, subtitle, height);
         networks(canvas, Sizes.WIDE, TOP);
         return height;
@@ -82,10 +82,10 @@ public record Networks(String title, String subtitle, List<Topology> all) {
             int left = Canvas.MARGIN + i % columns * (width + GAP), top = first + i / columns * pitch;
             network(canvas, all.get(i), left, top, side);
             int baseline = top + side + 2 * NODE + LINE - 2;
-            canvas.text("say", left, baseline, Sheet.DIAGRAM.fit("say", all.get(i).name(), width));
+            canvas.text("say", left, baseline, Sheet.GRAPH.fit("say", all.get(i).name(), width));
             for (String line : all.get(i).lines()) {
                 baseline += LINE;
-                canvas.text("sub", left, baseline, Sheet.DIAGRAM.fit("sub", line, width));
+                canvas.text("sub", left, baseline, Sheet.GRAPH.fit("sub", line, width));
             }
         }
         return first + Math.ceilDiv(all.size(), columns) * pitch - GAP + 4;

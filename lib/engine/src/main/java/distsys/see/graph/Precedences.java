@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /** A dependency graph: transactions as boxes on a ring, and an arrow wherever one must come before another. */
 public record Precedences(String title, String subtitle, List<Box> boxes, List<Arrow> arrows) {
 
-    private static final Sheet SHEET = Sheet.DIAGRAM;
+    private static final Sheet SHEET = Sheet.GRAPH;
     private static final int LINE = 18, PADDING = 10, WIDEST = 200, GAP_ACROSS = 150, GAP_DOWN = 70, APART = 9, HEAD = 10;
 
     /** A transaction and its steps. It is {@code marked} if it takes part in the anomaly. */

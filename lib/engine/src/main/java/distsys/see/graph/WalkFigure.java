@@ -37,9 +37,9 @@ public final class WalkFigure {
 
     /** The still picture in its card, with the script that replaces it. */
     public static String html(WalkGraph walk) {
-        var canvas = new SvgCanvas(Sheet.DIAGRAM);
+        var canvas = new SvgCanvas(Sheet.GRAPH);
         int height = draw(canvas, walk, false);
-        String svg = canvas.document(0, Canvas.WIDTH, height, walk.title(), walk.description()), id = "dw" + Hash.of(walk.text());
+        String svg = canvas.themed(0, Canvas.WIDTH, height, walk.title(), walk.description()), id = "dw" + Hash.of(walk.text());
         var card = new HtmlCard("ds-walk " + id).title(walk.title()).subtitle(walk.subtitle())
                 .add("<div class=\"ds-picture\" style=\"overflow-x:auto\"><img alt=\"" + Markup.xml(walk.description()) + "\" width=\""
                         + Canvas.WIDTH + "\" height=\"" + height + "\" style=\"display:block;width:100%;min-width:560px;height:auto;"
@@ -55,7 +55,7 @@ public final class WalkFigure {
         Valences.sign(canvas, values, start.open(), left + 20, boxTop + 20);
         canvas.text("key", left + 40, boxTop + 25, "start: " + Valences.says(start.open()));
         for (int i = 0; i < start.lines().size(); i++) {
-            canvas.text("mono", left + 14, boxTop + 52 + i * LINE, Sheet.DIAGRAM.fit("mono", start.lines().get(i), BOX - 28));
+            canvas.text("mono", left + 14, boxTop + 52 + i * LINE, Sheet.GRAPH.fit("mono", start.lines().get(i), BOX - 28));
         }
         int from = left + BOX, to = from + 150;
         for (int i = 0; i < start.steps().size(); i++) {
@@ -66,7 +66,7 @@ public final class WalkFigure {
             List<String> open = walk.place(step.to()).open();
             Valences.sign(canvas, values, open, to + 18, y);
             String words = step.label() + ": " + Valences.says(open);
-            canvas.text("key", to + 38, y + 5, Sheet.DIAGRAM.fit("key", words, Canvas.WIDTH - Canvas.MARGIN - to - 38));
+            canvas.text("key", to + 38, y + 5, Sheet.GRAPH.fit("key", words, Canvas.WIDTH - Canvas.MARGIN - to - 38));
         }
         int at = Canvas.MARGIN, base = height - 18;
         var drawn = new ArrayList<>(List.of(start.open()));
@@ -80,6 +80,6 @@ public final class WalkFigure {
     private int legend(List<String> open, String words, int at, int base) {
         Valences.sign(canvas, values, open, at + Valences.SIGN, base - 5);
         canvas.text("key", at + 2 * Valences.SIGN + 8, base, words);
-        return at + 2 * Valences.SIGN + 34 + Sheet.DIAGRAM.width("key", words);
+        return at + 2 * Valences.SIGN + 34 + Sheet.GRAPH.width("key", words);
     }
 }

@@ -58,6 +58,6 @@ public final class Panes {
                 .add("<div class=\"ds-picture\" style=\"overflow-x:auto\" tabindex=\"0\" role=\"group\" aria-label=\"the picture\">"
                 + "<img alt=\"" + Markup.xml(description) + "\" width=\"" + WIDTH + "\" height=\"" + height
                 + "\" style=\"display:block;width:100%;min-width:" + NARROWEST + "px;height:auto;max-width:" + WIDTH + "px\" src=\""
-                + Markup.dataUri(picture.document(EDGE, WIDTH, height, title, "")) + "\"></div>").add(below).html();
+                + picture.address(EDGE, WIDTH, height, title, "") + "\"></div>").add(below).html();
     }
 }

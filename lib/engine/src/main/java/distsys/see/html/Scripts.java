@@ -1,11 +1,15 @@
 package distsys.see.html;
 
+import distsys.see.canvas.Icon;
 import distsys.see.canvas.Sheet;
 import distsys.see.text.Hash;
+import distsys.see.text.Json;
 import distsys.see.text.Markup;
 import distsys.trace.Packed;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The scripts that make pictures live. The parts of a script are files in {@code resources/distsys/see}; they share one function, and no
@@ -13,16 +17,20 @@ import java.util.function.Supplier;
  */
 public final class Scripts {
 
-    public static final List<String> PARTS = List.of("reading", "routes", "labels", "captions", "drawing", "elements", "viewer", "start");
-
-    private static final Script DIAGRAM = new Script(() -> function(Sheet.DIAGRAM.css() + styles("live"),
-            PARTS.stream().map(part -> "live/" + part).toArray(String[]::new)));
+    /** What draws a trace in a page. */
+    private static final List<String> PAINTER = List.of("live/reading", "live/routes", "live/labels", "live/captions", "live/cast",
+            "live/drawing", "live/elements");
+    private static final Script DIAGRAM = new Script(() -> function(Sheet.LANES.css() + styles("player", "live"),
+            withPainter("live/frames", "live/player", "live/lanes", "live/still", "live/viewer", "live/start")));
     private static final Script WALK = new Script(() -> function(styles("walk"), "live/walk"));
-    private static final Script STORY = new Script(() -> function(Sheet.STORY.css() + styles("panes", "story"),
-            "live/panes", "live/story"));
-    private static final Script BELIEFS = new Script(() -> function(Sheet.BELIEFS.css() + styles("panes", "story", "beliefs"),
-            "live/panes", "live/story", "live/beliefs"));
-    private static final Script BUSY = new Script(() -> function(Sheet.BUSY.css() + styles("panes"), "live/panes", "live/busy"));
+    private static final Script BELIEFS = new Script(() -> function(Sheet.BELIEFS.css() + styles("panes", "player", "beliefs"),
+            "live/elements", "live/panes", "live/player", "live/belief-steps", "live/beliefs"));
+    private static final Script BUSY = new Script(() -> function(Sheet.BUSY.css() + styles("panes"), "live/elements", "live/panes",
+            "live/busy"));
+
+    /** Those of its buttons and of its named moments. */
+    private static final List<Icon> PLAYERS_ICONS = List.of(Icon.PLAY, Icon.PAUSE, Icon.BACK, Icon.NEXT, Icon.MORE, Icon.CROWN, Icon.CRASH,
+            Icon.WARNING, Icon.PARTITION, Icon.HEAL);
 
     private Scripts() {}
 
@@ -85,8 +93,11 @@ public final class Scripts {
 
     /** The script of a run to touch: a function of the element, a way to ask, the first answer, and the cell's memory. */
     public static String ofTouch() {
-        return ofControls(Sheet.DIAGRAM.css(), "live/reading", "live/routes", "live/labels", "live/captions", "live/drawing",
-                "live/elements", "touch/asking", "touch/picture", "touch/actions", "touch/results", "touch/touch");
+        return ofControls(Sheet.LANES.css(), withPainter("touch/asking", "touch/picture", "touch/actions", "touch/results", "touch/touch"));
+    }
+
+    private static String[] withPainter(String... parts) {
+        return Stream.concat(PAINTER.stream(), Stream.of(parts)).toArray(String[]::new);
     }
 
     /** The same for "knob", "poll" or "editors". */
@@ -110,8 +121,16 @@ public final class Scripts {
 
     private static String joined(String... parts) {
         var out = new StringBuilder();
+        boolean paints = List.of(parts).contains("live/cast");
+        if (paints || List.of(parts).contains("live/player")) out.append(icons(paints ? List.of(Icon.values()) : PLAYERS_ICONS));
         for (String part : parts) out.append(Sheet.resource(part + ".js"));
         return out.toString();
+    }
+
+    private static String icons(List<Icon> icons) {
+        var layers = new LinkedHashMap<String, List<String>>();
+        for (Icon icon : icons) layers.put(icon.key(), icon.layers());
+        return "const ICONS=" + Json.of(layers) + ";\n";
     }
 
     private static String styles(String... names) {
@@ -129,11 +148,6 @@ public final class Scripts {
     /** A script element that makes the state graphs with this class live. */
     public static String walk(String id, String word) {
         return WALK.element(id, word, "{}");
-    }
-
-    /** The same for stories; {@code word} holds the rows after each step, {@code options} is the step to begin with. */
-    public static String story(String id, String word, String options) {
-        return STORY.element(id, word, options);
     }
 
     /** The same for beliefs; {@code word} holds the pieces of the matrix after each step. */

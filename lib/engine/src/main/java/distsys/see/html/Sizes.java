@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.ToIntFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * One picture, drawn for a wide column, a narrow one and a telephone. The page has one image, the wide drawing, and a style sheet that
@@ -17,12 +19,15 @@ import java.util.function.ToIntFunction;
 public final class Sizes {
 
     /** The widths of the drawings. Each begins at {@link #LEFT}, so that it has the coordinates of the picture in its card. */
-    public static final int LEFT = Canvas.MARGIN - 2, WIDE = Canvas.WIDTH - 2 * LEFT, MIDDLE = 580, NARROW = 340;
+    public static final int LEFT = Canvas.MARGIN - 2, WIDE = Canvas.WIDTH - 2 * LEFT, MIDDLE = 660, NARROW = 340;
 
-    /** At 77 % letters of 13 pixels have 10. */
-    private static final int SMALLEST_PERCENT = 77, LARGEST_PERCENT = 120;
+    /** At 86% a label of 14 pixels has 12. */
+    private static final int SMALLEST_PERCENT = 86, LARGEST_PERCENT = 120;
     /** Of all drawings together, which share the 200 KB of an output with the SVG and the PNG. */
     private static final int MOST_BYTES = 96_000;
+
+    private static final Pattern ID = Pattern.compile("<div class=\"ds-sizes (\\w+)\"");
+    private static final Scripts.Script INLINER = Scripts.script("", "live/inline", "live/stills");
 
     /** A drawing, which may be wider than was asked for. @param draw draws it and returns its height */
     public record Fitted(int width, ToIntFunction<Canvas> draw) {}
@@ -30,6 +35,7 @@ public final class Sizes {
     private record Drawn(int width, int height, String address) {}
 
     private final String description;
+    private final int wideUntil;
     /** From the widest to the narrowest. */
     private final List<Drawn> all = new ArrayList<>();
 
@@ -40,10 +46,20 @@ public final class Sizes {
 
     /** @param mostBytes of all drawings together; the wide one is always kept */
     public Sizes(Sheet sheet, String title, String description, int mostBytes, IntFunction<Fitted> drawings) {
+        this(sheet, title, description, mostBytes, List.of(NARROW, MIDDLE), drawings);
+    }
+
+    /** For a picture that a script replaces: until then, the wide drawing also serves a narrow column. */
+    public static Sizes untilLive(Sheet sheet, String title, String description, int mostBytes, IntFunction<Fitted> drawings) {
+        return new Sizes(sheet, title, description, mostBytes, List.of(NARROW), drawings);
+    }
+
+    private Sizes(Sheet sheet, String title, String description, int mostBytes, List<Integer> others, IntFunction<Fitted> drawings) {
         this.description = description;
+        wideUntil = others.contains(MIDDLE) ? least(WIDE) : least(MIDDLE);
         all.add(drawn(sheet, drawings.apply(WIDE), title, description));
         // The narrowest first: if only one more fits into the output, it serves both.
-        for (int width : new int[] {NARROW, MIDDLE}) {
+        for (int width : others) {
             int bytes = all.stream().mapToInt(d -> d.address().length()).sum();
             if (bytes + all.getFirst().address().length() > mostBytes) break;
             Fitted fitted = drawings.apply(width);
@@ -55,7 +71,7 @@ public final class Sizes {
     private static Drawn drawn(Sheet sheet, Fitted fitted, String title, String description) {
         var canvas = new SvgCanvas(sheet).keepingWidths();
         int height = fitted.draw().applyAsInt(canvas);
-        return new Drawn(fitted.width(), height, Markup.dataUri(canvas.document(LEFT, fitted.width(), height, title, description)));
+        return new Drawn(fitted.width(), height, canvas.address(LEFT, fitted.width(), height, title, description));
     }
 
     /** What {@link #html} contributed to a picture's HTML: its still, without card or player. Empty if it has none. */
@@ -65,12 +81,18 @@ public final class Sizes {
         return begin < 0 ? "" : html.substring(begin, html.indexOf(end, begin) + end.length());
     }
 
+    /** The script that shows the still in this HTML in its page's font; empty if there is no still. */
+    public static String inliner(String html) {
+        Matcher id = ID.matcher(html);
+        return id.find() ? INLINER.element(id.group(1), "", "0") : "";
+    }
+
     /** How far a drawing of this width can shrink and still be read. */
     public static int least(int width) {
         return width * SMALLEST_PERCENT / 100;
     }
 
-    /** Where a drawing of this width ends; it begins at {@link Layout#MARGIN}. */
+    /** Where a drawing of this width ends; it begins at {@link Canvas#MARGIN}. */
     public static int right(int width) {
         return LEFT + width - 2;
     }
@@ -89,11 +111,10 @@ public final class Sizes {
                 .append(wide.height()).append("\" style=\"display:block;width:100%;min-width:540px;height:auto;max-width:")
                 .append(wide.width()).append("px\" src=\"").append(wide.address()).append("\">");
         // The width of the column decides, not that of the window: a notebook shares its window with much else.
-        out.append("<style>.ds-sizes{container-type:inline-size}")
-                .append("@media (max-width:520px){.ds-chart,.ds-atlas,.ds-scene{padding:12px!important}}");
+        out.append("<style>.ds-sizes{container-type:inline-size}");
         for (int i = 1; i < all.size(); i++) {
             Drawn d = all.get(i);
-            out.append("@container (max-width:").append(least(all.get(i - 1).width())).append("px){.").append(id)
+            out.append("@container (max-width:").append(i == 1 ? wideUntil : least(all.get(i - 1).width())).append("px){.").append(id)
                     .append(">img{content:url(").append(d.address()).append(");margin:0 auto;aspect-ratio:").append(d.width()).append('/')
                     .append(d.height()).append(";min-width:").append(least(d.width())).append("px!important;max-width:")
                     .append(d.width() * LARGEST_PERCENT / 100).append("px!important}}");

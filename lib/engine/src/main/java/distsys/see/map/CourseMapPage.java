@@ -1,5 +1,7 @@
 package distsys.see.map;
 
+import distsys.see.canvas.Tokens;
+import distsys.see.canvas.Tone;
 import distsys.see.html.HtmlCard;
 import distsys.see.map.Course.Exercise;
 import distsys.see.map.Course.Lesson;
@@ -13,21 +15,24 @@ import java.util.List;
 /** A learner's progress as a card. A lesson that is done has ✓, one that was begun …, so that nobody needs the colours. */
 public final class CourseMapPage {
 
-    private static final String LINK = "color:#005a8f;text-decoration:underline;font-weight:600",
-            BOX = "background:#f3f6fb;color:#1f2430;border-left:4px solid #0072B2;border-radius:4px;padding:9px 12px;margin:10px 0 12px",
+    private static final String LINK = "color:" + Tone.LEAD.strong() + ";text-decoration:underline;font-weight:600",
+            BOX = "background:" + Tokens.SURFACE + ";color:" + Tokens.INK + ";border-left:4px solid " + Tone.LEAD.strong()
+                    + ";border-radius:4px;padding:9px 12px;margin:10px 0 12px",
             TABLE = "border-collapse:collapse;table-layout:auto;margin:0 0 12px",
-            PART = "text-align:left;font-weight:500;font-size:13px;padding:2px 18px 2px 0;border:0;background:#fff;color:#5f6673;"
+            PART = "text-align:left;font-weight:500;font-size:13px;padding:2px 18px 2px 0;border:0;background:none;color:" + Tokens.MUTED
+                    + ";"
                     + "white-space:nowrap",
-            TILES = "text-align:left;padding:2px 0;border:0;background:#fff;color:#1f2430;white-space:normal",
+            TILES = "text-align:left;padding:2px 0;border:0;background:none;color:inherit;white-space:normal",
             TILE = "display:inline-block;box-sizing:border-box;min-width:48px;text-align:center;margin:2px 4px 2px 0;padding:3px 0;"
                     + "border-radius:6px;font-size:13px;font-weight:600;text-decoration:none;",
-            DONE = "background:#00795c;color:#fff;border:1px solid #00795c",
-            BEGUN = "background:#e3eef8;color:#005a8f;border:1px solid #0072B2",
-            NEW = "background:#fff;color:#5f6673;border:1px solid #c9ced6",
-            CELL = "text-align:left;vertical-align:top;padding:7px 22px 7px 0;border:0;border-top:1px solid #e5e7eb;background:#fff;"
-                    + "color:#1f2430;font-size:14px;line-height:1.5;white-space:normal",
-            TRACK = "display:inline-block;width:72px;height:8px;border-radius:4px;background:#e5e7eb;margin-right:10px",
-            FILL = "display:block;height:8px;border-radius:4px;background:#009E73;width:";
+            DONE = "background:" + Tone.DONE.strong() + ";color:" + Tokens.PAPER + ";border:1px solid " + Tone.DONE.strong(),
+            BEGUN = "background:" + Tone.LEAD.tint() + ";color:" + Tone.LEAD.strong() + ";border:1px solid " + Tone.LEAD.strong(),
+            NEW = "background:" + Tokens.SURFACE + ";color:" + Tokens.MUTED + ";border:1px solid " + Tokens.RULE,
+            CELL = "text-align:left;vertical-align:top;padding:7px 22px 7px 0;border:0;border-top:1px solid " + Tokens.RULE
+                    + ";background:none;"
+                    + "color:" + Tokens.INK + ";font-size:14px;line-height:1.5;white-space:normal",
+            TRACK = "display:inline-block;width:72px;height:8px;border-radius:4px;background:" + Tone.REST.tint() + ";margin-right:10px",
+            FILL = "display:block;height:8px;border-radius:4px;background:" + Tone.DONE.strong() + ";width:";
     private static final int ALL = 100;
 
     private final String up;
@@ -90,7 +95,7 @@ public final class CourseMapPage {
     }
 
     private void tiles(String heading, List<Lesson> lessons) {
-        open("tr", "background:#fff");
+        open("tr", "background:none");
         out.append("<th scope=\"row\" style=\"").append(PART).append("\">").append(Markup.xml(heading)).append("</th>");
         open("td", TILES);
         for (Lesson l : lessons) {
@@ -106,7 +111,7 @@ public final class CourseMapPage {
     private void rows(List<Lesson> lessons) {
         open("table", TABLE + ";width:100%;margin:0");
         for (Lesson l : lessons) {
-            open("tr", "background:#fff");
+            open("tr", "background:none");
             open("td", CELL);
             link(l.notebook(), LINK, "", l.title());
             if (!l.remaining().isEmpty()) remaining(l);
@@ -120,10 +125,10 @@ public final class CourseMapPage {
                 element("span", FILL + part + "%", "");
                 close("span");
                 out.append(Markup.xml(e.exercise())).append(' ');
-                element("span", "color:#5f6673", e.result());
+                element("span", "color:" + Tokens.MUTED, e.result());
                 close("div");
                 List<String> stages = e.stages().stream().map(stage -> (stage.passed() ? "✓ " : "○ ") + stage.title()).toList();
-                if (!stages.isEmpty()) element("div", "margin-left:82px;font-size:13px;color:#5f6673", String.join(" · ", stages));
+                if (!stages.isEmpty()) element("div", "margin-left:82px;font-size:13px;color:" + Tokens.MUTED, String.join(" · ", stages));
             }
             close("td");
             close("tr");

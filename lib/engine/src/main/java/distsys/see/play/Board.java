@@ -2,6 +2,7 @@ package distsys.see.play;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import distsys.see.canvas.Sheet;
+import distsys.see.canvas.Tokens;
 import distsys.see.html.HtmlCard;
 import distsys.see.html.Scripts;
 import distsys.see.spacetime.Page;
@@ -47,7 +48,7 @@ public final class Board {
         return Page.document(level.get("title").asText(), """
                 main { max-width: 1010px; margin: auto; }
                 @media screen and (prefers-color-scheme: dark) {
-                  body { background: #16191f; }
+                  :root { color-scheme: light dark; }
                   main { filter: invert(.9) hue-rotate(180deg); }
                 }
                 """, html(level));
@@ -57,7 +58,7 @@ public final class Board {
         var out = new StringBuilder("<div style=\"display:flex;flex-wrap:wrap\">");
         for (int node = 0; node < table.get("names").size(); node++) {
             JsonNode card = table.get("cards").get(table.get("states").get(table.get("start").get(0).get(node).asText()).get(0).asInt());
-            out.append("<div style=\"margin:0 8px 8px 0;padding:8px 12px;border:1px solid #8a919e;border-radius:8px\"><b>")
+            out.append("<div style=\"margin:0 8px 8px 0;padding:8px 12px;border:1px solid " + Tokens.WIRE + ";border-radius:8px\"><b>")
                     .append(Markup.xml(table.get("names").get(node).asText())).append("</b> ")
                     .append(Markup.xml(card.get("status").asText()));
             for (JsonNode row : card.get("rows")) out.append("<br>").append(Markup.xml(row.get(0).asText() + ": " + row.get(1).asText()));
@@ -84,7 +85,7 @@ public final class Board {
     private static String code(JsonNode members) {
         var out = new StringBuilder();
         for (JsonNode member : members) member.get("lines").forEach(line -> out.append(Markup.xml(line.asText())).append('\n'));
-        return "<pre style=\"margin:0;white-space:pre-wrap;font-size:12px;background:#fff;color:#1f2430\">" + out + "</pre>";
+        return "<pre style=\"margin:0;white-space:pre-wrap;font-size:12px;background:none;color:inherit\">" + out + "</pre>";
     }
 
     private static String paragraph(String text) {

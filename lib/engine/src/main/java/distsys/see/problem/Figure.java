@@ -5,6 +5,7 @@ import static distsys.see.text.Markup.xml;
 import distsys.see.canvas.Canvas;
 import distsys.see.canvas.Sheet;
 import distsys.see.canvas.SvgCanvas;
+import distsys.see.canvas.Tokens;
 import distsys.see.html.Sizes;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +26,8 @@ public record Figure(String html, String text) {
     static final int WIDTH = Sizes.NARROW;
     static final Sheet SHEET = Sheet.scene("blocks.css");
     private static final List<String> TONES = List.of("work", "wait", "good", "action", "harm", "down");
-    private static final String CELL = "padding:3px 7px;border:1px solid #d5d9df;color:#1f2430;text-align:left;background:";
+    private static final String CELL = "padding:3px 7px;border:1px solid " + Tokens.RULE + ";color:" + Tokens.INK
+            + ";text-align:left;background:";
 
     /** Numbered steps. */
     public static Figure steps(List<String> steps) {
@@ -38,7 +40,8 @@ public record Figure(String html, String text) {
     public static Figure table(List<? extends List<?>> rows) {
         var html = new StringBuilder("<table style=\"margin:8px 0;border-collapse:collapse;font-size:13px;table-layout:auto\">");
         for (int at = 0; at < rows.size(); at++) {
-            String cell = at == 0 ? "<th style=\"" + CELL + "#f6f7f9\">%s</th>" : "<td style=\"" + CELL + "#fff\">%s</td>";
+            String cell = at == 0 ? "<th style=\"" + CELL + Tokens.SURFACE + "\">%s</th>" : "<td style=\"" + CELL + Tokens.PAPER
+                    + "\">%s</td>";
             html.append(rows.get(at).stream().map(value -> cell.formatted(xml(value.toString())))
                     .collect(Collectors.joining("", "<tr>", "</tr>")));
         }
@@ -87,7 +90,7 @@ public record Figure(String html, String text) {
         var canvas = new SvgCanvas(SHEET).keepingWidths();
         int height = draw.applyAsInt(canvas);
         // Not base64, which would hide from the deck's compression how much its drawings have in common.
-        String address = URLEncoder.encode(canvas.document(0, WIDTH, height, "", ""), StandardCharsets.UTF_8).replace("+", "%20");
+        String address = URLEncoder.encode(canvas.themed(0, WIDTH, height, "", ""), StandardCharsets.UTF_8).replace("+", "%20");
         return new Figure("<img alt=\"" + xml(text.replace('\n', ' ')) + "\" width=\"" + WIDTH + "\" height=\"" + height
                 + "\" style=\"display:block;width:420px;max-width:100%;height:auto;margin:8px 0\" src=\"data:image/svg+xml," + address
                 + "\">", text);

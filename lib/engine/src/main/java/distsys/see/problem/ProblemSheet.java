@@ -13,10 +13,10 @@ public record ProblemSheet(String title, List<Deck> decks) {
 
     private static final String CSS = """
             @page { margin: 16mm; }
-            body { max-width: 46rem; margin: auto; color: #1f2430; font: 10pt/1.35 %s; }
+            body { max-width: 46rem; margin: auto; color-scheme: light; font: 10pt/1.35 %s; }
             h1 { margin-bottom: 4px; font-size: 16pt; }
             h2 { margin: 10px 0 0; font-size: 12pt; }
-            section { margin-top: 14px; border-top: 1px solid #8b93a1; break-inside: avoid; }
+            section { margin-top: 14px; border-top: 1px solid; break-inside: avoid; }
             img { width: 340px !important; }
             """.formatted(HtmlCard.SANS);
 

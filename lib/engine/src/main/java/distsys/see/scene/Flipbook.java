@@ -4,35 +4,53 @@ import distsys.see.canvas.Canvas;
 import distsys.see.canvas.PixelCanvas;
 import distsys.see.canvas.Sheet;
 import distsys.see.canvas.SvgCanvas;
+import distsys.see.cast.Heading;
 import distsys.see.html.HtmlCard;
 import distsys.see.html.Scripts;
 import distsys.see.html.Sizes;
 import distsys.see.text.Hash;
+import distsys.see.text.Json;
+import distsys.see.text.Words;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntFunction;
 
-/** Shows a scene's key frame as a still. Where scripts run, a scene with several frames also gets Play, a slider and "Key moment". */
+/** Shows a scene's key frame as a still. Where scripts run, a scene with several frames also gets the player. */
 public final class Flipbook {
 
     /** Where a drawing begins in a page, and the room below it, in pixels. */
     static final int PADDING = 4;
     /** In bytes. The HTML shares an output's 200 KB with the PNG. */
     private static final int PAGE = 130_000, STILLS = 60_000, LEAST_FOR_FRAMES = 30_000;
-    private static final Scripts.Script PLAYER = Scripts.script(Sheet.resource("live/flipbook.css"), "live/elements", "live/flipbook");
+    /** By the scope of the sheet, whose rules each one carries. */
+    private static final Map<String, Scripts.Script> SCRIPTS = new ConcurrentHashMap<>();
 
     private final Scene scene;
     private final Sheet sheet;
-    private final String title, subtitle;
-    private String text;
+    private final Heading heading;
+    private String text, classes = "ds-scene", inspected = "";
 
     /** @param subtitle may be empty */
     public Flipbook(Scene scene, Sheet sheet, String title, String subtitle) {
+        this(scene, sheet, Heading.of(title, subtitle));
+    }
+
+    public Flipbook(Scene scene, Sheet sheet, Heading heading) {
         this.scene = scene;
         this.sheet = sheet;
-        this.title = title;
-        this.subtitle = subtitle;
+        this.heading = heading;
+    }
+
+    /** Gives its card one more class, and some HTML to show behind Inspect. */
+    public Flipbook as(String kind, String html) {
+        classes += " " + kind;
+        inspected = html;
+        return this;
     }
 
     private String description() {
-        return (sentence(title) + sentence(subtitle) + sentence(scene.words(scene.keyFrame()))).strip();
+        return (sentence(heading.title()) + sentence(Words.both(heading.settings(), heading.subtitle())) + sentence(scene.description()))
+                .strip();
     }
 
     private static String sentence(String words) {
@@ -50,25 +68,30 @@ public final class Flipbook {
     }
 
     private int still(Canvas canvas, int width, int top) {
-        return scene.draw(canvas, width, top, scene.keyFrame()) + PADDING;
+        return scene.draw(canvas, width, scene.backdrop(canvas, width, top), scene.keyFrame()) + PADDING;
     }
 
     public String html() {
         boolean plays = scene.frames() > 1;
-        String stills = new Sizes(sheet, title, description(), plays ? STILLS : PAGE,
-                width -> new Sizes.Fitted(width, canvas -> still(canvas, width, PADDING))).html(text());
-        String frames = plays ? new Frames(scene, sheet).packed(Math.max(LEAST_FOR_FRAMES, PAGE - stills.length())) : "";
+        IntFunction<Sizes.Fitted> drawings = width -> new Sizes.Fitted(scene.width(width), canvas -> still(canvas, width, PADDING));
+        String stills = (plays ? Sizes.untilLive(sheet, heading.title(), description(), STILLS, drawings)
+                : new Sizes(sheet, heading.title(), description(), PAGE, drawings)).html(text());
+        String frames = plays ? new Frames(scene, sheet).packed(Math.max(LEAST_FOR_FRAMES, PAGE - stills.length() - inspected.length())) : "";
         // Not a hash of the packed frames, whose bytes depend on the machine's zlib.
         String id = "df" + Hash.of(text(), scene.words(0), scene.words(scene.frames() / 2));
-        var card = new HtmlCard("ds-scene " + id).title(title);
-        if (!subtitle.isEmpty()) card.subtitle(subtitle);
-        return card.add(stills).add(frames.isEmpty() ? "" : PLAYER.element(id, frames, "0")).html();
+        return new HtmlCard(classes + " " + id).heading(heading).add(stills).inspect(heading, inspected)
+                .add(frames.isEmpty() ? Sizes.inliner(stills) : script().element(id, frames, Json.of(heading.casting().colours()))).html();
+    }
+
+    private Scripts.Script script() {
+        return SCRIPTS.computeIfAbsent(sheet.scope(), _ -> Scripts.script(sheet.css() + Sheet.resource("live/player.css")
+                + Sheet.resource("live/flipbook.css"), "live/elements", "live/frames", "live/player", "live/lanes", "live/flipbook"));
     }
 
     public byte[] png() {
-        int top = subtitle.isEmpty() ? 54 : 74, height = still(new SvgCanvas(sheet), Sizes.WIDE, top) + 12;
+        int top = heading.height(sheet), height = still(new SvgCanvas(sheet), Sizes.WIDE, top) + 12;
         return PixelCanvas.longPng(sheet, 1_000, canvas -> {
-            HtmlCard.draw(canvas, title, subtitle, height);
+            heading.draw(canvas, height);
             still(canvas, Sizes.WIDE, top);
             return height;
         });

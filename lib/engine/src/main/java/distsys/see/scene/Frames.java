@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** A scene's frames at each width, as {@code live/flipbook.js} reads them: each frame is a list of edits to the one before. */
-final class Frames {
+/** A scene's frames at each width, as {@code live/frames.js} reads them: each frame is a list of edits to the one before. */
+public final class Frames {
 
     /** A browser tab draws slowly, so we limit both the frames and the characters of SVG that are drawn for one width. */
     private static final int MOST = 100, MOST_DRAWN = 3_000_000;
@@ -24,14 +24,21 @@ final class Frames {
     /** By width and frame. */
     private final Map<List<Integer>, Drawn> drawn = new HashMap<>();
 
-    Frames(Scene scene, Sheet sheet) {
+    /** One canvas for all, which collects their icons. */
+    private final SvgCanvas canvas;
+    /** By width. */
+    private final Map<Integer, Drawn> backdrops = new HashMap<>();
+
+    public Frames(Scene scene, Sheet sheet) {
+        canvas = new SvgCanvas(sheet).keepingWidths();
         this.scene = scene;
         this.sheet = sheet;
     }
 
     /** Evenly spaced frames that fit into so many bytes; empty if even the first, the last and the key frame are too large. */
-    String packed(int bytes) {
-        int size = drawn(Sizes.WIDE, scene.keyFrame()).shapes().stream().mapToInt(String::length).sum();
+    public String packed(int bytes) {
+        int size = drawn(Sizes.WIDE, scene.keyFrame()).shapes().stream().skip(backdrop(Sizes.WIDE).shapes().size())
+                .mapToInt(String::length).sum();
         int stride = Math.max(1, Math.ceilDiv(scene.frames() - 1, Math.clamp(MOST_DRAWN / (size + 1), 2, MOST)));
         List<Integer> widths = List.of(Sizes.WIDE, Sizes.MIDDLE, Sizes.NARROW);
         while (true) {
@@ -63,10 +70,12 @@ final class Frames {
                 edits.add(edits(before, shapes, literals));
                 before = shapes;
             }
-            layouts.add(List.of(Sizes.LEFT, width, drawn(width, scene.keyFrame()).height(), Sizes.least(width), edits));
+            int own = scene.width(width);
+            layouts.add(List.of(Sizes.LEFT, own, drawn(width, scene.keyFrame()).height(), Sizes.least(own), edits,
+                    scene.track(width, Flipbook.PADDING).of(frames).json()));
         }
-        return Json.of(List.of(sheet.scope(), sheet.css(), frames.indexOf(scene.keyFrame()), frames.stream().map(scene::clock).toList(),
-                frames.stream().map(scene::words).toList(), layouts)) + literals;
+        return Json.of(List.of(sheet.scope(), canvas.definitions(), frames.indexOf(scene.keyFrame()),
+                frames.stream().map(scene::clock).toList(), frames.stream().map(scene::words).toList(), layouts)) + literals;
     }
 
     /**
@@ -95,9 +104,18 @@ final class Frames {
 
     private Drawn drawn(int width, int frame) {
         return drawn.computeIfAbsent(List.of(width, frame), _ -> {
-            var canvas = new SvgCanvas(sheet).keepingWidths();
-            int bottom = scene.draw(canvas, width, Flipbook.PADDING, frame);
-            return new Drawn(topLevel(canvas.shapes()), bottom + Flipbook.PADDING);
+            var shapes = new ArrayList<>(backdrop(width).shapes());
+            int bottom = scene.draw(canvas, width, backdrop(width).height(), frame);
+            shapes.addAll(topLevel(canvas.takeShapes()));
+            return new Drawn(shapes, bottom + Flipbook.PADDING);
+        });
+    }
+
+    private Drawn backdrop(int width) {
+        return backdrops.computeIfAbsent(width, _ -> {
+            int bottom = scene.backdrop(canvas, width, Flipbook.PADDING);
+            String group = canvas.takeShapes();
+            return new Drawn(group.isEmpty() ? List.of() : List.of(group), bottom);
         });
     }
 

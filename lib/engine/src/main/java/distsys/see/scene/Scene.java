@@ -11,11 +11,31 @@ public interface Scene {
     /** The decisive frame, which is the still. */
     int keyFrame();
 
-    /** The label beside the slider, such as "14.1 s" or "round 3". */
+    /** The time of a frame, such as "14.1 s" or "round 3". */
     String clock(int frame);
 
     /** What the frame shows, in a sentence or two, for readers who cannot see it. */
     String words(int frame);
+
+    /** The same for the still. */
+    default String description() {
+        return words(keyFrame());
+    }
+
+    /** How wide it is, in pixels, if it is asked for this width. */
+    default int width(int wish) {
+        return wish;
+    }
+
+    /** Draws what is the same in all frames, as one group, and returns the {@code top} for {@link #draw}. */
+    default int backdrop(Canvas canvas, int width, int top) {
+        return top;
+    }
+
+    /** @param top as for {@link #backdrop} */
+    default PlayerTrack track(int width, int top) {
+        return PlayerTrack.even(frames(), keyFrame());
+    }
 
     /**
      * Draws a frame from x = {@link Canvas#MARGIN} to {@code Sizes.right(width)}. A top-level shape or group is sent again whenever any

@@ -1,22 +1,42 @@
 package distsys.see.spacetime;
 
-/** A space-time diagram with everything in its place. It is worked out once, and then drawn as a page, an SVG and a PNG. */
-public record Diagram(DiagramContent content, Layout layout, Frontier frontier, Captions captions) {
+import distsys.model.NodeId;
+import distsys.see.lanes.LaneChart;
+import distsys.see.lanes.LanePicture;
+import distsys.see.lanes.LaneScene;
+import java.util.List;
 
-    /** How often the lines are moved further apart to make room for decisive words. */
-    private static final int MOST_ROOM = 2;
+/**
+ * A space-time diagram, which is drawn as a page, an SVG and a PNG. It has one frame, because its
+ * page steps through the trace itself.
+ *
+ * @param nodes those that have a lane, in their order
+ */
+public record Diagram(DiagramContent content, List<NodeId> nodes, LaneChart chart)
+        implements LaneScene {
 
     public static Diagram of(DiagramContent content) {
-        for (int room = 0; ; room++) {
-            var layout = new Layout(content, room);
-            var frontier = new Frontier(layout, content.cut());
-            var captions = new Captions(layout, content, frontier, false);
-            if (content.detail().arguments() && (captions.missing > 0 || captions.hidden > 2)) {
-                var terse = new Captions(layout, content, frontier, true);
-                boolean namesMore = terse.missing == captions.missing && terse.hidden < captions.hidden - 1;
-                if (terse.missing < captions.missing || namesMore) captions = terse;
-            }
-            if (captions.missing == 0 || room == MOST_ROOM) return new Diagram(content, layout, frontier, captions);
-        }
+        var lanes = new DiagramLanes(content);
+        return new Diagram(content, lanes.nodes, lanes.chart);
+    }
+
+    @Override public LanePicture picture(int width) {
+        return chart.picture(width);
+    }
+
+    @Override public int frames() {
+        return 1;
+    }
+
+    @Override public int keyFrame() {
+        return 0;
+    }
+
+    @Override public String clock(int frame) {
+        return "";
+    }
+
+    @Override public String words(int frame) {
+        return "";
     }
 }

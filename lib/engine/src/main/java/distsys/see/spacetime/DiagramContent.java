@@ -1,6 +1,8 @@
 package distsys.see.spacetime;
 
 import static java.util.stream.Collectors.joining;
+import distsys.see.cast.CastRun;
+import distsys.see.cast.Heading;
 import distsys.see.text.Hash;
 import distsys.see.text.Note;
 import distsys.see.text.Words;
@@ -22,15 +24,32 @@ import java.util.List;
  * @param reason       the line of causes that is pointed out; null if none is
  * @param simple       whether the live diagram has only its slider
  * @param warp         how the time of {@code drawn} is laid out
+ * @param settings     the subtitle of a diagram that was given none
+ * @param isOrdered    whether the author has chosen the order of the lanes
  */
 public record DiagramContent(Trace trace, String title, String whatWasRun, Window window, Window drawn, Event selected, List<Note> notes,
-                      List<Long> cut, List<String> chosenFields, Why reason, boolean simple, Detail detail, Warp warp) {
+                      List<Long> cut, List<String> chosenFields, Why reason, boolean simple, Detail detail, Warp warp,
+                             String settings, CastRun cast, boolean isOrdered) {
 
     /** So many characters of text are not written to be hashed: the digest of the run's events stands for them. */
     private static final long LARGE = 50_000_000;
 
     String subtitle() {
         return Words.both(whatWasRun, drawn.note());
+    }
+
+    Heading heading() {
+        return Heading.of(title, whatWasRun, settings, cast.casting).counting(drawn.note());
+    }
+
+    /** Whether single events matter, so that each has a dot. */
+    boolean isAboutEvents() {
+        return selected != null || detail.numbers() || !cut.isEmpty() || reason != null;
+    }
+
+    /** Whether the run is too long to be drawn whole. */
+    boolean isExcerpt() {
+        return window.events().size() == Window.PART && trace.events().size() > Window.PART;
     }
 
     /** True if the line of causes that is pointed out goes through this event. */
@@ -67,6 +86,6 @@ public record DiagramContent(Trace trace, String title, String whatWasRun, Windo
         String run = large ? "events " + trace.total() + ", digest " + trace.digest() : trace.toText();
         return Hash.of(run, title, whatWasRun, window.note(), notes.toString() + (reason == null ? "" : reason) + (simple ? "simple" : "")
                 + (cut.isEmpty() ? "" : cut) + String.join(" ", chosenFields) + (detail.equals(Detail.NONE) ? "" : detail),
-                selected == null ? "" : selected.toString());
+                (selected == null ? "" : selected.toString()) + String.join(" ", cast.casting.followed()));
     }
 }

@@ -2,10 +2,14 @@ package distsys.see.spacetime;
 
 import distsys.model.NodeId;
 import distsys.see.canvas.Sheet;
-import distsys.see.canvas.SvgCanvas;
+import distsys.see.canvas.Tokens;
+import distsys.see.cast.Heading;
 import distsys.see.html.HtmlCard;
 import distsys.see.html.Scripts;
+import distsys.see.html.Sizes;
+import distsys.see.scene.Frames;
 import distsys.see.text.Hash;
+import distsys.see.text.Json;
 import distsys.see.text.Markup;
 import distsys.see.text.Note;
 import distsys.see.text.Words;
@@ -28,8 +32,8 @@ public final class Page {
     /** Of two that share an output. */
     public static final int HALF = 12_000;
 
-    /** The card of a page has its own margins: the picture's are cut off. */
-    private static final int EDGE = Layout.MARGIN - 2, WIDTH = Layout.WIDTH - EDGE - 12;
+    /** In bytes: the stills, and the drawings that the script puts in their place. */
+    private static final int STILLS = 50_000, DRAWINGS = 24_000;
 
     private final Diagram diagram;
     private final DiagramContent of;
@@ -59,10 +63,9 @@ public final class Page {
     public String document() {
         return document(of.title(), """
                 :root { color-scheme: light dark; }
-                body { margin: 0; padding: 12px; background: #f3f4f6; }
+                body { margin: 0; padding: 12px; }
                 main { max-width: 1600px; margin: 0 auto; }
                 .ds-trace { max-width: none !important; }
-                @media (prefers-color-scheme: dark) { body { background: #15181e; } }
                 """, card(Excerpt.of(of, Integer.MAX_VALUE), true));
     }
 
@@ -91,24 +94,23 @@ public final class Page {
     private String card(Excerpt excerpt, boolean alone) {
         String id = "ds" + Hash.of(of.text());
         var card = new HtmlCard("ds-trace " + id);
-        if (alone) card.add("<h1 style=\"" + HtmlCard.TITLE + "\">" + Markup.xml(of.title()) + "</h1>");
-        else card.title(of.title());
-        card.add("<div style=\"" + HtmlCard.SUBTITLE + "\">" + Markup.xml(of.whatWasRun()) + still() + "</div>");
+        Heading heading = of.heading();
+        if (!alone) card.heading(heading);
+        else card.add("<h1 style=\"" + HtmlCard.TITLE + "\">" + heading.html(of.title()) + "</h1>").subtitle(heading.subtitle());
         if (of.reason() != null) {
             card.add("<p class=\"ds-still\" style=\"margin:6px 0\">" + Markup.xml(Words.because(of.trace(), of.reason())) + "</p>");
         }
-        card.add(picture()).add(states()).add(inWords());
-        if (!excerpt.note().isEmpty()) card.add("<p style=\"margin:6px 0 0;font-size:13px;color:#5f6673\">" + excerpt.note() + "</p>");
+        card.add("<div class=\"ds-picture\">" + stills() + "</div>");
+        if (of.detail().states()) card.add(states());
+        String note = excerpt.note().isEmpty() ? "" : "<p style=\"" + HtmlCard.SUBTITLE + "\">" + excerpt.note() + "</p>";
+        card.inspect(heading, (of.detail().states() ? "" : states()) + inWords() + note);
         if (!events.isEmpty()) card.add(Scripts.start(id, excerpt.word(), options(excerpt, alone)));
         return card.html();
     }
 
-    private String picture() {
-        var canvas = new SvgCanvas(Sheet.DIAGRAM);
-        int height = Figure.draw(canvas, diagram, false);
-        return "<div class=\"ds-picture\" style=\"overflow-x:auto\"><img alt=\"" + Markup.xml(of.description()) + "\" width=\"" + WIDTH
-                + "\" height=\"" + height + "\" style=\"display:block;width:100%;min-width:560px;height:auto;max-width:" + WIDTH
-                + "px\" src=\"" + Markup.dataUri(canvas.document(EDGE, WIDTH, height, of.title(), of.description())) + "\"></div>";
+    private String stills() {
+        return Sizes.untilLive(Sheet.LANES, of.title(), of.description(), STILLS,
+                width -> new Sizes.Fitted(diagram.width(width), canvas -> diagram.backdrop(canvas, width, 4) + 4)).html(of.text());
     }
 
     private String inWords() {
@@ -118,21 +120,15 @@ public final class Page {
                 + EventList.html(of.trace(), events) + "</details>";
     }
 
-    /** Which part the still picture shows; the live one can show them all. */
-    private String still() {
-        String note = of.drawn().note();
-        return note.isEmpty() ? "" : "<span class=\"ds-still\">" + (of.whatWasRun().isEmpty() ? "" : " · ") + Markup.xml(note) + "</span>";
-    }
-
     private String states() {
         Event instant = States.instant(of);
         if (instant == null) return "";
         Map<NodeId, Map<String, String>> states = States.of(diagram);
-        var out = new StringBuilder("<table class=\"ds-state\" style=\"border-collapse:collapse;margin-top:6px;font-size:13px\"><caption style=\"caption-side:top;text-align:left;white-space:nowrap;color:#5f6673;padding:2px 0\">state at #")
+        var out = new StringBuilder("<table class=\"ds-state\" style=\"border-collapse:collapse;margin-top:6px;font-size:13px\"><caption style=\"caption-side:top;text-align:left;white-space:nowrap;color:" + Tokens.MUTED + ";padding:2px 0\">state at #")
                 .append(instant.seq()).append(", ").append(of.trace().moment(instant.time())).append("</caption><tbody>");
         for (NodeId node : states.keySet()) {
-            out.append("<tr><th scope=\"row\" style=\"text-align:left;padding:2px 12px 2px 0;font-weight:600;background:#fff;color:#1f2430\">").append(Markup.xml(node.name()))
-                    .append("</th><td style=\"text-align:left;padding:2px 0;background:#fff;color:#1f2430;font-family:").append(HtmlCard.MONO)
+            out.append("<tr style=\"background:none\"><th scope=\"row\" style=\"text-align:left;padding:2px 12px 2px 0;font-weight:600\">").append(Markup.xml(node.name()))
+                    .append("</th><td style=\"text-align:left;padding:2px 0;font-family:").append(HtmlCard.MONO)
                             .append("\">");
             Map<String, String> state = states.get(node);
             out.append(state.isEmpty() ? "–" : "");
@@ -152,9 +148,12 @@ public final class Page {
                 .append(",\"numbered\":").append(of.detail().numbers()).append(",\"withArguments\":").append(of.detail().arguments())
                 .append(",\"withFields\":").append(of.detail().states())
                 .append(",\"knots\":").append(numbers(of.warp().knots().stream().flatMap(k -> Stream.of(k.time(), Math.round(k.place())))))
-                .append(",\"lines\":").append(numbers(diagram.layout().lines.shown().stream().map(NodeId::index)))
+                .append(",\"lines\":").append(numbers(diagram.nodes().stream().map(NodeId::index)))
                 .append(",\"cut\":").append(numbers(of.cut().stream())).append(",\"title\":");
         Markup.json(out, of.title());
+        out.append(",\"cast\":").append(Json.of(of.cast().json(of.trace().nodes(), events)))
+                .append(",\"isAboutEvents\":").append(of.isAboutEvents())
+                .append(",\"drawings\":").append(Json.of(new Frames(diagram, Sheet.LANES).packed(DRAWINGS)));
         out.append(",\"fields\":");
         Markup.json(out, String.join(" ", of.chosenFields()));
         out.append(",\"notes\":[");

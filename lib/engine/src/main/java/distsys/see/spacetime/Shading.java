@@ -1,15 +1,16 @@
 package distsys.see.spacetime;
 
-import distsys.see.canvas.Canvas;
+import distsys.see.canvas.Tone;
 import distsys.trace.Causality;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
 
-/** The light cone of one event: which tone each mark and each arrow has when it is selected. Without a selection all are the same. */
+/** The light cone of one event: the group of each dot and each arrow when it is selected. Without a selection, all are in none. */
 public final class Shading {
 
-    public static final String NONE = Canvas.NO_TONE, PAST = "p", FUTURE = "f", ELSEWHERE = "x", SELECTED = "s", HOT = "hot";
+    public static final String NONE = "", PAST = "p", FUTURE = "f", ELSEWHERE = "x", SELECTED = "s", HOT = "hot";
+    static final String NOTICE = "filled: causal past · hollow: causal future · dashed: concurrent";
 
     private final Event selected;
     private final Causality causality;
@@ -20,7 +21,11 @@ public final class Shading {
         this.causality = selected == null || !selected.kind().atNode() ? null : Causality.of(trace);
     }
 
-    String tone(Event e) {
+    boolean isShaded() {
+        return causality != null;
+    }
+
+    String of(Event e) {
         if (causality == null) return NONE;
         if (e.seq() == selected.seq()) return SELECTED;
         if (causality.before(e, selected)) return PAST;
@@ -28,20 +33,27 @@ public final class Shading {
     }
 
     /** A message is of the past when it has arrived there, of the future when it is sent there; else it is elsewhere. */
-    String tone(Layout.Arrow a) {
+    String of(Event send, Event end) {
         if (causality == null) return NONE;
-        if (a.end() != null && a.end().kind() == Kind.DELIVER && isOrWas(tone(a.end()), PAST)) return PAST;
-        return a.send() != null && isOrWas(tone(a.send()), FUTURE) ? FUTURE : ELSEWHERE;
+        if (end != null && end.kind() == Kind.DELIVER && isOrWas(of(end), PAST)) return PAST;
+        return send != null && isOrWas(of(send), FUTURE) ? FUTURE : ELSEWHERE;
     }
 
-    /** As {@link #tone(Layout.Arrow)}; an arrow that starts or ends in the selected event is heavier. */
-    String tones(Layout.Arrow a) {
-        if (selected == null) return NONE;
-        boolean hot = selected != null && (a.send() != null && a.send().seq() == selected.seq() || a.end() != null && a.end().seq() == selected.seq());
-        return hot ? tone(a) + " " + HOT : tone(a);
+    /** Whether the message begins or ends in the selected event. */
+    boolean touches(Event send, Event end) {
+        return selected != null && (send != null && send.seq() == selected.seq() || end != null && end.seq() == selected.seq());
     }
 
-    private static boolean isOrWas(String tone, String wanted) {
-        return tone.equals(wanted) || tone.equals(SELECTED);
+    static Tone tone(String group, Tone unshaded) {
+        return switch (group) {
+            case PAST -> Tone.ID1;
+            case FUTURE -> Tone.ID2;
+            case ELSEWHERE -> Tone.REST;
+            default -> unshaded;
+        };
+    }
+
+    private static boolean isOrWas(String group, String wanted) {
+        return group.equals(wanted) || group.equals(SELECTED);
     }
 }

@@ -30,7 +30,7 @@ public final class States {
         var all = new LinkedHashMap<NodeId, Map<String, String>>();
         var changed = new HashSet<String>();
         var values = new HashMap<String, Map<String, Integer>>();
-        for (NodeId node : diagram.layout().lines.shown()) {
+        for (NodeId node : diagram.nodes()) {
             Map<String, String> state = of.trace().state(node, now), before = of.trace().state(node, Math.min(begin, now));
             all.put(node, state);
             state.forEach((field, value) -> {

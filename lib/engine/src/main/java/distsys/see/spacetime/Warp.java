@@ -28,9 +28,6 @@ public record Warp(List<Knot> knots) {
 
     public static final Warp NONE = new Warp(List.of());
 
-    /** What the axis says of itself. */
-    static final String NOTICE = "time not to scale: spaced by causal step";
-
     /** A message that takes less of the axis than this, some 30 pixels, looks like a vertical stroke. */
     private static final double SQUEEZED = 1.0 / 28;
     /** True time is given up only if messages become at least this much wider. */

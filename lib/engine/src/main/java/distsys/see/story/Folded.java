@@ -12,17 +12,13 @@ import java.util.function.BiPredicate;
 public final class Folded {
 
     /** How wide a folded stretch is drawn. */
-    static final int FOLD = 46;
+    static final int FOLD = 36;
     private static final int MOST = 10;
     /** How many times larger the scale must become, or nothing is folded. */
     private static final double WORTH = 1.5;
 
     /** A stretch of time and where it is drawn. */
-    public record Piece(long from, long to, int left, int right, boolean folded) {
-        int middle() {
-            return (left + right) / 2;
-        }
-    }
+    public record Piece(long from, long to, int left, int right, boolean folded) {}
 
     private final List<Piece> pieces = new ArrayList<>();
 

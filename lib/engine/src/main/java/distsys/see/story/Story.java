@@ -1,8 +1,7 @@
 package distsys.see.story;
 
 import distsys.model.NodeId;
-import distsys.see.canvas.PixelCanvas;
-import distsys.see.canvas.Sheet;
+import distsys.see.scene.Flipbook;
 import distsys.see.text.Fields;
 import distsys.see.text.Hash;
 import distsys.see.text.Log;
@@ -14,12 +13,14 @@ import distsys.trace.Plural;
 import distsys.trace.Times;
 import distsys.trace.Trace;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** What is told of a run, given its {@link StoryOptions}. Each part is worked out once, when it is first needed. */
@@ -36,7 +37,9 @@ public final class Story {
     private final Map<String, Log> logs = new HashMap<>();
     /** Which steps are told, in words; null if all are. */
     private String shown;
-    private StoryNames names;
+    private Flipbook book;
+    /** The states after each step, by the number of its last event. */
+    private Map<Long, Map<NodeId, Map<String, String>>> states;
     private StoryColumns columns;
     private Scenes scenes;
     private Bands bands;
@@ -89,10 +92,31 @@ public final class Story {
         return trace.events().reversed().stream().filter(e -> e.time() <= to()).findFirst().map(Event::seq).orElse(-1L);
     }
 
-    /** The upper half with everything in its place: it is worked out once, and drawn several times. */
-    public StoryNames names() {
-        if (names == null) names = StoryNames.of(this);
-        return names;
+    public Flipbook flipbook() {
+        if (book == null) book = new StoryScene(this).flipbook();
+        return book;
+    }
+
+    /** The fields of all nodes after a step's last event, or after {@link #last}; null for a node that is down. */
+    Map<NodeId, Map<String, String>> statesAfter(long seq) {
+        if (states == null) {
+            states = new HashMap<>();
+            var history = new StoryStates(trace);
+            var ends = new TreeSet<>(List.of(last()));
+            for (Scenes.Scene scene : scenes().scenes) ends.add(scene.until());
+            for (long end : ends) {
+                var copy = new TreeMap<NodeId, Map<String, String>>();
+                history.after(end).forEach((node, state) -> copy.put(node, state == null ? null : new LinkedHashMap<>(state)));
+                states.put(end, copy);
+            }
+        }
+        return states.get(seq);
+    }
+
+    /** Whether something has gone wrong by this event. */
+    boolean isViolatedBy(long seq) {
+        return options.notes().stream().anyMatch(note -> note.violation() && note.seq() <= seq)
+                || trace.keptOfKind(Kind.FAIL).stream().anyMatch(fail -> scenes().of(fail.seq()) != null && fail.seq() <= seq);
     }
 
     StoryColumns columns() {
@@ -159,9 +183,17 @@ public final class Story {
     }
 
     public String subtitle() {
+        return Words.both(options.subtitle(), excerpt());
+    }
+
+    /** Which steps are told; empty if all are. */
+    String excerpt() {
         Scenes told = scenes();
-        if (shown == null) return options.subtitle();
-        return Words.both(options.subtitle(), shown + ", " + moment(told.from) + " to " + moment(told.to));
+        return shown == null ? "" : shown + ", " + moment(told.from) + " to " + moment(told.to);
+    }
+
+    boolean isExcerpt() {
+        return !excerpt().isEmpty();
     }
 
     /** What is not drawn: {@code not drawn: 268 messages that changed nothing (134 Append, 134 Appended)}. */
@@ -190,7 +222,8 @@ public final class Story {
 
     /** The description, and a hash of what is drawn. */
     public String text() {
-        String drawnFields = options.colour() + " " + options.log() + " " + options.commit() + " " + options.marks();
+        String drawnFields = options.colour() + " " + options.log() + " " + options.commit() + " " + options.marks()
+                + String.join(" ", options.cast().casting.followed());
         return StoryText.description(this) + " data " + Hash.of(title(), subtitle(), left(), options.notes().toString(),
                 String.valueOf(options.selected()), StoryText.data(this), drawnFields);
     }
@@ -199,7 +232,7 @@ public final class Story {
     public byte[] png(int room) {
         for (int steps = most; steps >= LEAST; steps /= 2) {
             Story story = steps == most ? this : new Story(trace, fields, options, steps);
-            byte[] png = PixelCanvas.densePng(Sheet.STORY, canvas -> StoryFigure.framed(canvas, story));
+            byte[] png = story.flipbook().png();
             if (png.length <= room) return png;
         }
         return null;

@@ -2,9 +2,9 @@ package distsys.see.story;
 
 import distsys.model.NodeId;
 import distsys.see.canvas.Sheet;
-import distsys.see.html.Panes;
 import distsys.see.text.Fields;
 import distsys.see.text.Log;
+import distsys.see.text.Words;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import java.util.ArrayList;
@@ -14,57 +14,74 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The columns in the lower half of a {@link Story}. They suit all its steps, so that nothing jumps from one step to the next. */
+/** What the states of a {@link Story} show, and how wide that is. It suits all steps, so that nothing jumps from one to the next. */
 final class StoryColumns {
 
-    /** How wide a node's role is written at least and at most. */
-    private static final int PART = 150, WIDEST_PART = 280;
     /** How wide a cell of a log is: at least, at most in a long log, at most in a short one, and with its term alone. */
-    private static final int LEAST = 60, MOST = 104, WIDEST = 340, NARROW = 53;
+    private static final int LEAST = 56, MOST = 104, WIDEST = 340, NARROW = 52;
     /** No more than so many of a log's last entries fit side by side. */
     private static final int VISIBLE = 13;
 
     final List<NodeId> servers;
-    /** {@code left} is where logs or fields begin; {@code cells} of them fit. */
-    final int pill, part, left, cell, cells;
     /** Whether logs are drawn: not if all are empty throughout. */
     final boolean hasLogs;
     /** The fields that are written where no log is. */
     final List<String> fields;
     /** What the entries say, in the author's words. */
     final Set<String> entries = new TreeSet<>();
+    /** In pixels. */
+    int widestRole, widestField;
 
     private final Story of;
-    private int widestPart = PART, widestEntry = LEAST;
+    private int widestEntry = LEAST;
     private long longest;
 
     StoryColumns(Story of) {
         this.of = of;
         servers = of.trace().nodes().stream().filter(of::isServer).toList();
-        var states = new StoryStates(of.trace());
-        for (Scenes.Scene s : of.scenes().scenes) states.after(s.until()).forEach(this::measure);
-        states.after(of.last()).forEach(this::measure);
-        pill = StoryLayout.pill(servers);
-        part = Math.min(WIDEST_PART, widestPart);
-        left = Panes.MARGIN + pill + 12 + part;
-        hasLogs = longest > 0 && of.options.chosenFields() == null;
-        // After the last entry there must be room for the leader's mark.
-        int roomy = Math.min((Panes.RIGHT - left - LEAST) / Math.clamp(longest, 1, VISIBLE), WIDEST);
-        cell = of.options.onlyTerms() ? NARROW : Math.min(widestEntry, Math.max(MOST, roomy));
-        cells = cell > MOST ? (int) longest + 1 : (Panes.RIGHT - left) / cell;
         fields = of.options.chosenFields() != null ? of.options.chosenFields() : of.options.log() != null ? List.of() : changing();
+        for (Scenes.Scene s : of.scenes().scenes) of.statesAfter(s.until()).forEach(this::measure);
+        of.statesAfter(of.last()).forEach(this::measure);
+        hasLogs = longest > 0 && of.options.chosenFields() == null;
     }
 
     private void measure(NodeId node, Map<String, String> state) {
         if (state == null || !of.isServer(node)) return;
-        widestPart = Math.max(widestPart, Sheet.STORY.width("lead", role(state)) + 17);
+        widestRole = Math.max(widestRole, Sheet.LANES.width("word", role(state)));
+        for (String field : fields) {
+            if (state.containsKey(field)) widestField = Math.max(widestField, Sheet.LANES.width("key", field(field, state)));
+        }
         Log log = of.log(state.get(of.options.log()));
         if (log == null) return;
         longest = Math.max(longest, log.last());
+        int icon = of.options.cast().casting.followed().isEmpty() ? 0 : 21;
         for (Log.Entry e : log.entries().subList(Math.max(0, log.entries().size() - VISIBLE), log.entries().size())) {
             entries.add(of.words(e));
-            widestEntry = Math.max(widestEntry, Sheet.STORY.width("cmd", of.words(e)) + Sheet.STORY.width("term", e.number()) + 20);
+            int before = e.term() < 0 ? icon : Sheet.LANES.width("word", e.number()) + 5;
+            widestEntry = Math.max(widestEntry, before + Sheet.LANES.width("lb", of.words(e)) + 19);
         }
+    }
+
+    /** {@code votedFor n1}. A page cannot show more than a line of it. */
+    static String field(String field, Map<String, String> state) {
+        String value = state.get(field);
+        return field + " " + Words.brief(value.substring(0, Math.min(400, value.length())));
+    }
+
+    /** The width of an entry, if a log has so much room. */
+    int cell(int room) {
+        int roomy = Math.min((room - forPointer()) / Math.clamp(longest, 1, VISIBLE), WIDEST);
+        return of.options.onlyTerms() ? NARROW : Math.min(widestEntry, Math.max(MOST, roomy));
+    }
+
+    /** The room after the last entry, for the leader's mark. */
+    int forPointer() {
+        return of.options.marks().isEmpty() ? 0 : 44;
+    }
+
+    /** The width that the longest log needs. */
+    int wholeLog() {
+        return (int) Math.min(longest, 100) * (of.options.onlyTerms() ? NARROW : widestEntry) + forPointer();
     }
 
     /** {@code follower, term 2}. */

@@ -1,5 +1,6 @@
 package distsys.see.story;
 
+import distsys.see.cast.CastRun;
 import distsys.see.text.Note;
 import distsys.trace.Event;
 import java.util.List;
@@ -20,8 +21,11 @@ import java.util.function.UnaryOperator;
  * @param selected     the event after which the states are shown; null for the end
  * @param chosenFields null unless the author has chosen them
  * @param valueNames   other words for the values of {@code colour}
+ * @param settings     the subtitle of a story that was given none
+ * @param isOrdered    whether the author has chosen the order of the lanes
  */
 public record StoryOptions(String title, String subtitle, String part, String colour, String term, String log, String commit,
                     List<String> marks, Set<String> hide, Set<String> show, List<Note> notes, Event selected, long from, long to,
                     List<String> chosenFields, Map<String, String> valueNames, UnaryOperator<String> quotes,
-                    UnaryOperator<String> entries, boolean onlyTerms, boolean hidesNumbers) {}
+                    UnaryOperator<String> entries, boolean onlyTerms, boolean hidesNumbers, String settings, CastRun cast,
+                           boolean isOrdered) {}

@@ -2,288 +2,124 @@ package distsys.see.story;
 
 import distsys.model.NodeId;
 import distsys.see.canvas.Canvas;
-import distsys.see.canvas.Labels;
+import distsys.see.canvas.Route.Point;
 import distsys.see.canvas.Sheet;
-import distsys.see.canvas.SvgCanvas;
-import distsys.see.html.Panes;
+import distsys.see.canvas.Tone;
+import distsys.see.cast.Cast;
+import distsys.see.html.Sizes;
 import distsys.see.text.Fields;
-import distsys.see.text.Log;
 import distsys.see.text.Palette;
-import distsys.see.text.Value;
-import distsys.trace.Event;
-import distsys.trace.Plural;
-import java.util.ArrayList;
-import java.util.EnumSet;
+import distsys.see.text.Words;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.StringJoiner;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** The lower half of a {@link Story}: each server's part, term and log after one event, one below the other. Goes forward only. */
+/** Each server's part, term and log after one step of a {@link Story}: at the end of its lane if that is little, and otherwise in rows. */
 final class StoryRows {
 
-    /** What the look of an entry can say. */
-    enum EntrySign {
-        COMMITTED("committed entry"), OPEN("not committed yet"), DIFFERS("differs from the leader’s");
-
-        final String words;
-
-        EntrySign(String words) {
-            this.words = words;
-        }
-    }
-
-    private static final int MARGIN = StoryLayout.MARGIN, RIGHT = StoryLayout.RIGHT, EARLIER = 100;
-    /** How high a cell of the log is, and the sentence above the rows. */
-    private static final int CELL = 24, SAID = 25;
+    private static final Sheet SHEET = Sheet.LANES;
+    /** In pixels: between a lane and its state, and the longest name in a row. */
+    private static final int GAP = 16, LONGEST_NAME = 110;
+    /** With more lanes than this, they are too close together to have states at their ends. */
+    private static final int MOST_LANES = 5;
 
     private final Story of;
     private final StoryColumns columns;
-    private final List<NodeId> servers;
-    private final int left, cell;
-    private final StoryStates history;
-    private final Set<EntrySign> signs = EnumSet.noneOf(EntrySign.class);
-    private Map<NodeId, Map<String, String>> states;
-    private int right;
+    private final int right, aside;
+    /** Whether a row has the name and the part above the log, and not before it. */
+    private final boolean isStacked;
 
-    StoryRows(Story of) {
+    StoryRows(Story of, int width) {
         this.of = of;
         columns = of.columns();
-        servers = columns.servers;
-        left = columns.left;
-        cell = columns.cell;
-        history = new StoryStates(of.trace());
-        right = left;
+        right = Sizes.right(width);
+        int needed = GAP + Math.max(columns.widestRole, columns.hasLogs ? columns.wholeLog() : columns.widestField);
+        boolean fits = needed <= width * 3 / 10 && of.trace().nodes().size() <= MOST_LANES && columns.fields.size() <= 2;
+        aside = fits ? Math.max(needed, GAP + SHEET.width("word", "not started")) : 0;
+        isStacked = width < Sizes.WIDE && (width <= Sizes.NARROW || columns.wholeLog() > 360 || columns.widestField > 360);
     }
 
-    /** The signs in the rows that have been drawn. */
-    Set<EntrySign> signs() {
-        return signs;
+    /** The room that the states take at the ends of the lanes; 0 if they are in rows. */
+    int aside() {
+        return aside;
     }
 
-    /** How far to the right the rows that have been drawn reach. */
-    int right() {
-        return right;
-    }
-
-    /** Where the row of a server begins, below the rule; they are counted from 0. */
-    private int y(int server) {
-        return columns.hasLogs ? SAID + 17 + server * 40 : SAID + 6 + server * 30;
-    }
-
-    // ------------------------------------------------------------------ one instant
-
-    private void advance(long seq) {
-        states = history.after(seq);
-    }
-
-    /** What the rows have in common at one instant. */
-    private record Now(NodeId leader, Log leaders, long first, long last) {}
-
-    private Now now() {
-        NodeId leader = null;
-        long best = Long.MIN_VALUE, last = 0;
-        for (NodeId n : servers) {
-            Map<String, String> state = states.get(n);
-            if (state == null) continue;
-            Log log = of.log(state.get(of.options.log()));
-            if (log != null) last = Math.max(last, log.last());
-            String part = of.options.part();
-            if (part == null || !state.containsKey(part) || !Palette.isLeader(Fields.kind(state.get(part)))) continue;
-            // After a partition an old leader may still think that it leads: the one of the higher term does.
-            long term = of.options.term() == null ? 0 : Log.index(state, of.options.term(), null);
-            if (term > best) {
-                best = term;
-                leader = n;
-            }
-        }
-        Log leaders = leader == null ? null : of.log(states.get(leader).get(of.options.log()));
-        // One column is left free for the leader's mark after the last entry.
-        return new Now(leader, leaders, last < columns.cells ? 1 : last + 2 - (columns.cells - 1 - EARLIER / cell), last);
-    }
-
-    /**
-     * Draws the rows after the selected event, or in the end, and returns where they end.
-     *
-     * @param widest how far to the right the rows of any step reach
-     */
-    int draw(Canvas canvas, int top, int widest) {
-        Scenes.Scene scene = of.options.selected() == null ? null : of.scenes().of(of.options.selected().seq());
-        advance(scene != null ? scene.until() : of.options.selected() != null ? of.options.selected().seq() : of.last());
-        Now now = now();
-        canvas.line("rule", MARGIN, top, RIGHT, top);
-        int edge = MARGIN + columns.pill + 4, end = y(servers.size());
-        Panes.open(canvas, "the states", new Labels.Box(edge, top + SAID, Math.min(RIGHT, widest) + 2 - edge, end - SAID), 1);
-        canvas.open("names", "", 0, 0, Map.of());
-        for (int i = 0; i < servers.size(); i++) StoryFigure.pill(canvas, servers.get(i), columns.pill, top + y(i));
-        canvas.close();
-        for (int row = 0; row <= servers.size(); row++) {
-            canvas.open("row", "", 0, row == 0 ? top : top + y(row - 1), Map.of("data-row", Integer.toString(row)));
-            row(canvas, row, now, of.options.selected());
+    /** @param top of the lanes' picture, from which {@code ends} are measured */
+    void drawAtEnds(Canvas canvas, long seq, Function<NodeId, Point> ends, int top) {
+        Map<NodeId, Map<String, String>> states = of.statesAfter(seq);
+        var logs = new LogCells(of, seq, states, columns.cell(aside), aside - GAP);
+        for (NodeId node : columns.servers) {
+            Map<String, String> state = states.get(node);
+            canvas.open("row", "", ends.apply(node).x() + GAP, top + ends.apply(node).y(), Map.of());
+            List<String> fields = state == null ? List.of() : fields(state).toList();
+            boolean hasLog = state != null && columns.hasLogs;
+            int base = hasLog ? -23 : 5 - 8 * fields.size();
+            role(canvas, node, states, 0, base, aside - GAP, hasLog || !fields.isEmpty());
+            if (hasLog) log(canvas, logs, node, 0, -LogCells.HEIGHT / 2);
+            for (int i = 0; i < fields.size(); i++) canvas.text("key", 0, base + 17 * (i + 1), fields.get(i));
             canvas.close();
         }
+    }
+
+    /** Returns where the rows end, which is the same after each step. */
+    int drawBelow(Canvas canvas, long seq, String clock, int top) {
+        if (columns.servers.isEmpty()) return top;
+        Map<NodeId, Map<String, String>> states = of.statesAfter(seq);
+        int names = columns.servers.stream().mapToInt(node -> SHEET.width("word", name(node))).max().orElse(0);
+        int afterName = Canvas.MARGIN + 30 + names + 12, part = Math.min(columns.widestRole, isStacked ? right - afterName : 220);
+        int left = isStacked ? Canvas.MARGIN : afterName + Math.max(part, SHEET.width("word", "crashed")) + 16;
+        var logs = new LogCells(of, seq, states, columns.cell(right - left), right - left);
+        int body = columns.hasLogs ? LogCells.HEIGHT + (columns.forPointer() > 0 ? LogCells.POINTERS : 6) : columns.fields.isEmpty() ? 0 : 22;
+        int pitch = isStacked ? 28 + body : Math.max(32, body + 2), y = top + (isStacked && columns.hasLogs ? 42 : 28);
+        canvas.open("row", "", 0, y - 6, Map.of());
+        canvas.text("axis", Canvas.MARGIN, isStacked && columns.hasLogs ? -18 : 0, (columns.hasLogs ? "logs at " : "states at ") + clock);
+        canvas.open("indexes", "", left, 0, Map.of());
+        if (columns.hasLogs) logs.drawIndexes(canvas);
         canvas.close();
-        return top + end;
-    }
-
-    /** The rows after a scene, each as the shapes that a page puts into its group; ask for the scenes in their order. */
-    List<String> after(Scenes.Scene scene) {
-        advance(scene.until());
-        return rows(scene.events().getFirst());
-    }
-
-    /** The rows in the end. */
-    List<String> end() {
-        advance(of.last());
-        return rows(null);
-    }
-
-    private List<String> rows(Event at) {
-        Now now = now();
-        var rows = new ArrayList<String>();
-        for (int row = 0; row <= servers.size(); row++) {
-            var canvas = new SvgCanvas(Sheet.STORY).keepingWidths();
-            row(canvas, row, now, at);
-            rows.add(canvas.shapes());
+        canvas.close();
+        for (NodeId node : columns.servers) {
+            canvas.open("row", "", 0, y, Map.of());
+            Cast.body(canvas, of.options.cast().casting.body(node.name()), Tone.REST, Canvas.MARGIN + 11, 14, 26);
+            canvas.text("word", Canvas.MARGIN + 30, 19, name(node));
+            role(canvas, node, states, afterName, 19, isStacked ? right - afterName : left - afterName - 8, false);
+            Map<String, String> state = states.get(node);
+            if (state != null && !(columns.hasLogs && log(canvas, logs, node, left, isStacked ? 28 : 0))) {
+                canvas.text("key", left, isStacked ? 43 : 19, SHEET.fit("key", String.join(" · ", fields(state).toList()), right - left));
+            }
+            canvas.close();
+            y += pitch;
         }
-        return rows;
+        if (!columns.hasLogs) return y;
+        String key = Words.both(logs.hasOpen ? "dashed: not committed" : "", logs.hasDiffering ? "≠: unlike the leader’s" : "");
+        canvas.text("axis", Canvas.MARGIN, y + 12, key);
+        return y + 16;
     }
 
-    private void row(Canvas canvas, int row, Now now, Event at) {
-        if (row == 0) head(canvas, now, at);
-        else server(canvas, servers.get(row - 1), now);
+    private static String name(NodeId node) {
+        return SHEET.fit("word", node.name(), LONGEST_NAME);
     }
 
-    /** What has just happened, and the indices of the entries. */
-    private void head(Canvas canvas, Now now, Event at) {
-        String text = at == null ? "At the end, " + of.moment(of.to())
-                : (of.options.hidesNumbers() ? "At " : "After #" + at.seq() + ", ") + of.moment(at.time()) + ": " + of.deed(at);
-        canvas.text("said", MARGIN, 19, Sheet.STORY.fit("said", text, RIGHT - MARGIN));
-        if (!columns.hasLogs) return;
-        right = Math.max(right, x(now.last() + 1, now) + 60);
-        if (now.last() == 0) return;
-        canvas.text("index", left - 32, 36, "entry");
-        for (long i = now.first(); i <= now.last(); i++) canvas.text("index", x(i, now) + (cell - 3) / 2, 36, Long.toString(i));
+    private static boolean log(Canvas canvas, LogCells logs, NodeId node, int x, int y) {
+        canvas.open("log", "", x, y, Map.of());
+        boolean hasLog = logs.draw(canvas, node);
+        canvas.close();
+        return hasLog;
     }
 
-    private int x(long index, Now now) {
-        return left + (now.first() > 1 ? EARLIER : 0) + (int) (index - now.first()) * cell;
+    private Stream<String> fields(Map<String, String> state) {
+        return columns.hasLogs ? Stream.of() : columns.fields.stream().filter(state::containsKey).map(field -> StoryColumns.field(field, state));
     }
 
-    private void server(Canvas canvas, NodeId node, Now now) {
+    private void role(Canvas canvas, NodeId node, Map<NodeId, Map<String, String>> states, int x, int base, int room, boolean isSmall) {
         Map<String, String> state = states.get(node);
-        int x = MARGIN + columns.pill + 8;
-        if (state == null) {
-            canvas.text("crashname", x, 17, states.containsKey(node) ? "✗ crashed" : "not started");
-            return;
-        }
-        part(canvas, state, x);
-        Log log = of.log(state.get(of.options.log()));
-        if (log != null && columns.hasLogs) entries(canvas, node, state, log, now);
-        else fields(canvas, state, of.options.colour() == null && of.options.term() == null ? x : left);
-    }
-
-    private void part(Canvas canvas, Map<String, String> state, int x) {
-        String value = of.options.colour() == null ? null : state.get(of.options.colour());
-        if (value == null) {
-            canvas.text("part", x, 17, Sheet.STORY.fit("part", columns.role(state), columns.part));
-            return;
-        }
-        int look = of.bands().palette.look(Fields.kind(value)), high = look == 0 ? 5 : 16;
-        canvas.rectangle("b" + look, x, 12 - high / 2, 12, high, look == 0 ? 0 : 3);
-        String style = look == 1 ? "lead" : "part";
-        canvas.text(style, x + 17, 17, Sheet.STORY.fit(style, columns.role(state), columns.part - 17));
-    }
-
-    private void fields(Canvas canvas, Map<String, String> state, int x) {
-        var all = new StringJoiner("  ");
-        for (String field : columns.fields) if (state.containsKey(field)) all.add(field + "=" + state.get(field));
-        if (all.length() == 0) return;
-        String text = Sheet.STORY.fit("mono", all.toString(), RIGHT - x - 8);
-        canvas.text("mono", x + 8, 17, text);
-        right = Math.max(right, x + 8 + Sheet.STORY.width("mono", text));
-    }
-
-    private void entries(Canvas canvas, NodeId node, Map<String, String> state, Log log, Now now) {
-        long commit = of.options.commit() == null ? Long.MAX_VALUE : Log.index(state, of.options.commit(), null);
-        long before = Math.max(log.before(), snapshot(state));
-        if (now.first() > 1) {
-            canvas.rectangle("snap", left, 0, EARLIER - 3, CELL, 3);
-            canvas.text("cmd", left + 5, 17, Sheet.STORY.fit("cmd", "1–" + Math.min(log.last(), now.first() - 1) + " …", EARLIER - 10));
-            if (before > 0) canvas.text("pointer", left, CELL + 11, Sheet.STORY.fit("pointer", "snapshot 1–" + before, EARLIER));
-        }
-        if (log.last() == 0) canvas.text("pointer", x(1, now), 17, "empty");
-        long shownBefore = Math.min(log.before(), now.last());
-        if (shownBefore >= now.first()) {
-            int x = x(now.first(), now), width = (int) (shownBefore - now.first() + 1) * cell - 3;
-            canvas.rectangle("snap", x, 0, width, CELL, 3);
-            canvas.text("cmd", x + 5, 17, Sheet.STORY.fit("cmd", "1–" + log.before() + " in the snapshot", width - 8));
-        }
-        for (long i = Math.max(now.first(), log.before() + 1); i <= log.last(); i++) {
-            entry(canvas, x(i, now), log.at(i), i <= commit, differs(node, log, i, now));
-        }
-        for (String mark : of.options.marks()) {
-            long own = Log.index(state, mark, null);
-            if (own >= 0 && own != commit) pointer(canvas, own, mark, now);
-            if (now.leader() == null || node.equals(now.leader())) continue;
-            pointer(canvas, Log.index(states.get(now.leader()), mark, node.name()), mark, now);
-        }
-    }
-
-    /** How many entries another field of the node says are in a snapshot. */
-    private static long snapshot(Map<String, String> state) {
-        long before = 0;
-        for (Map.Entry<String, String> f : state.entrySet()) {
-            if (Log.isPrefix(f.getKey())) before = Math.max(before, Log.prefix(Value.of(f.getValue())));
-        }
-        return before;
-    }
-
-    /** Whether the leader has another entry in this place, or none: this one is about to be overwritten. */
-    private static boolean differs(NodeId node, Log log, long index, Now now) {
-        if (now.leaders() == null || node.equals(now.leader()) || index <= now.leaders().before()) return false;
-        Log.Entry leaders = now.leaders().at(index);
-        return leaders == null || !leaders.equals(log.at(index));
-    }
-
-    private void entry(Canvas canvas, int x, Log.Entry e, boolean committed, boolean differs) {
-        if (of.options.commit() != null) signs.add(committed ? EntrySign.COMMITTED : EntrySign.OPEN);
-        if (differs) signs.add(EntrySign.DIFFERS);
-        canvas.open("c", committed ? "" : "open", x, 0, Map.of());
-        canvas.rectangle("t" + (e.term() <= 0 ? 0 : 1 + (e.term() - 1) % 5), 0, 0, cell - 3, CELL, 3);
-        int start = e.term() < 0 ? 5 : 10 + Sheet.STORY.width("term", e.number());
-        if (e.term() >= 0) canvas.text("term", 5, 17, e.number());
-        if (!of.options.onlyTerms() || e.term() < 0) canvas.text("cmd", start, 17, Sheet.STORY.fit("cmd", of.words(e), cell - 5 - start));
-        if (differs) {
-            canvas.rectangle("wrong", 0, 0, cell - 3, CELL, 3);
-            canvas.text("wrongname", cell - 17, of.options.onlyTerms() ? 17 : CELL + 12, "≠");
-        }
+        String value = state == null || of.options.colour() == null ? null : state.get(of.options.colour());
+        Tone tone = state == null && states.containsKey(node) ? Tone.FAULT
+                : value == null ? Tone.REST : Palette.tone(of.bands().palette.look(Fields.kind(value)));
+        String words = state != null ? columns.role(state) : tone == Tone.FAULT ? "crashed" : "not started";
+        String look = isSmall ? tone == Tone.REST ? "axis" : "small-word" : tone == Tone.REST ? "lb" : "word";
+        canvas.open(tone);
+        if (!words.isEmpty()) canvas.text(look, x, base, SHEET.fit(look, words, room));
         canvas.close();
-    }
-
-    /** The leader's {@code nextIndex} of a node is {@code next}. */
-    private void pointer(Canvas canvas, long index, String field, Now now) {
-        if (index < now.first() || index > now.last() + 1) return;
-        int x = x(index, now);
-        canvas.polygon("arm", x + 7, CELL + 2, x + 3, CELL + 9, x + 11, CELL + 9);
-        canvas.text("pointer", x + 14, CELL + 11, Sheet.STORY.fit("pointer", field.replaceFirst("(?i)_?index$", ""), cell - 14));
-    }
-
-    /** What the rows say in the end, for those who do not see them. */
-    String words() {
-        if (!columns.hasLogs) return "";
-        advance(of.options.selected() == null ? of.last() : of.options.selected().seq());
-        var out = new StringBuilder();
-        for (NodeId n : servers) {
-            Map<String, String> state = states.get(n);
-            Log log = state == null ? null : of.log(state.get(of.options.log()));
-            if (log == null) continue;
-            long commit = Log.index(state, of.options.commit(), null);
-            out.append(n.name()).append("’s log: ").append(Plural.of(log.last(), "entry"));
-            long term = log.entries().isEmpty() ? -1 : log.entries().getLast().term();
-            if (term >= 0) out.append(", the last of term ").append(term);
-            out.append(commit < 0 ? "" : ", " + Plural.number(commit) + " committed").append(". ");
-        }
-        return out.toString();
     }
 }

@@ -1,5 +1,7 @@
 package distsys.see.story;
 
+import distsys.model.NodeId;
+import distsys.see.text.Log;
 import distsys.see.text.Note;
 import distsys.see.text.Words;
 import distsys.trace.Event;
@@ -28,9 +30,16 @@ final class StoryText {
 
     /** The alternative text. */
     static String description(Story of) {
-        String title = of.title(), left = of.left();
+        String title = of.title();
         var out = new StringBuilder("story of a run: ").append(title).append(title.matches(".*[.!?…]$") ? " " : ". ");
         if (!of.subtitle().isEmpty()) out.append(of.subtitle()).append(". ");
+        return out.append(contents(of)).toString().strip();
+    }
+
+    /** The same without the title and the subtitle. */
+    static String contents(Story of) {
+        var out = new StringBuilder();
+        String left = of.left();
         for (Bands.Band b : of.bands().leading()) {
             out.append(b.node().name()).append(": ").append(of.bands().palette.word(b.value()))
                     .append(b.term().isEmpty() ? "" : ", " + of.termWords(b.term()) + ",")
@@ -44,9 +53,26 @@ final class StoryText {
             if (e.kind() != Kind.CRASH && e.kind() != Kind.FAIL) continue;
             out.append(Words.deed(e)).append(" at ").append(of.moment(e.time())).append(". ");
         }
-        out.append(new StoryRows(of).words());
+        out.append(logs(of));
         if (!left.isEmpty()) out.append(Character.toUpperCase(left.charAt(0))).append(left.substring(1)).append(". ");
         return out.toString().strip();
+    }
+
+    private static String logs(Story of) {
+        if (!of.columns().hasLogs) return "";
+        var states = new StoryStates(of.trace()).after(of.options.selected() == null ? of.last() : of.options.selected().seq());
+        var out = new StringBuilder();
+        for (NodeId n : of.columns().servers) {
+            Map<String, String> state = states.get(n);
+            Log log = state == null ? null : of.log(state.get(of.options.log()));
+            if (log == null) continue;
+            long commit = Log.index(state, of.options.commit(), null);
+            out.append(n.name()).append("’s log: ").append(Plural.of(log.last(), "entry"));
+            long term = log.entries().isEmpty() ? -1 : log.entries().getLast().term();
+            if (term >= 0) out.append(", the last of term ").append(term);
+            out.append(commit < 0 ? "" : ", " + Plural.number(commit) + " committed").append(". ");
+        }
+        return out.toString();
     }
 
     /** What is plotted: the steps with what they changed, the states that they led to, and the author's words for all of it. */

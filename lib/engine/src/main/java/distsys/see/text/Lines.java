@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * Which nodes have a line in a picture, and in which order. A cluster under Maelstrom's workloads comes with four services, and most
@@ -33,7 +34,12 @@ public final class Lines {
     }
 
     public static Lines of(Trace trace) {
-        var best = new Lines(takingPart(trace));
+        return of(trace, UnaryOperator.identity());
+    }
+
+    /** @param order the one that is wanted, as far as partitions allow */
+    public static Lines of(Trace trace, UnaryOperator<List<NodeId>> order) {
+        var best = new Lines(order.apply(takingPart(trace)));
         if (best.shown.size() > MOST_LINES || trace.keptOfKind(Kind.CUT).size() > MOST_PARTITIONS) return best;
         List<Cut> cuts = Cut.of(trace);
         for (Cut cut : cuts) {

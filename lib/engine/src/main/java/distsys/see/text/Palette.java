@@ -1,5 +1,7 @@
 package distsys.see.text;
 
+import distsys.see.canvas.Icon;
+import distsys.see.canvas.Tone;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,21 +10,23 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Which look each value of a field has. Look 0 is quiet, a thin line, for the value with which most nodes begin; the others have a colour,
- * a height and a word each. Look 1, blue, is only for leaders. A value's name decides its colour, so that it is the same in every
- * picture. Only an unfamiliar name gives way, if another value in the same picture has its colour.
+ * Which look each value of a field has. Look 0 is at rest, for the value with which most nodes begin, and look 1 is only for leaders. A
+ * value's name decides its look, so that it is the same in every picture. Only an unfamiliar name gives way, if another value in the same
+ * picture has its look.
  */
 public final class Palette {
 
     private static final Set<String> LEADERS = Set.of("leader", "primary", "master", "coordinator", "active", "true");
-    /** By look: orange waits, green is a good outcome, plum and violet are stages on the way, and red is a bad outcome. */
+    /** By look: waiting, success, two kinds of stage on the way, and failure. */
     private static final Map<Integer, Set<String>> FAMILIAR = Map.of(
-            2, Set.of("candidate", "electing", "waiting", "blocked", "prepared", "preparing", "suspect", "jeopardy", "infective"),
-            3, Set.of("committed", "commit", "confirmed", "decided", "done", "inside", "secondary"),
+            2, Set.of("candidate", "electing", "waiting", "blocked", "prepared", "preparing", "suspect", "jeopardy", "infective",
+                    "in doubt", "undecided"),
+            3, Set.of("committed", "commit", "confirmed", "decided", "done", "inside"),
             4, Set.of("collecting", "discovering", "learner", "proposing", "removed"),
             5, Set.of("precommitted", "ready", "syncing"),
             6, Set.of("aborted", "abort", "cancelled", "failed", "expired", "dead", "deleted", "not up"));
-    private static final List<Integer> OTHERS = List.of(3, 2, 4, 5);
+    private static final List<Integer> OTHERS = List.of(4, 5, 7);
+    private static final List<Tone> TONES = List.of(Tone.REST, Tone.LEAD, Tone.WAIT, Tone.DONE, Tone.ID1, Tone.ID2, Tone.REST, Tone.ID3);
 
     private final String field;
     private final Map<String, String> names;
@@ -50,6 +54,21 @@ public final class Palette {
     public static int familiar(String value) {
         String name = value.replace("\"", "").toLowerCase(Locale.ROOT);
         return isLeader(value) ? 1 : FAMILIAR.keySet().stream().filter(look -> FAMILIAR.get(look).contains(name)).findAny().orElse(0);
+    }
+
+    public static Tone tone(int look) {
+        return TONES.get(look);
+    }
+
+    /** The sign that doubles a look's colour; null if its words have to. */
+    public static Icon icon(int look) {
+        return switch (look) {
+            case 1 -> Icon.CROWN;
+            case 2 -> Icon.WAITING;
+            case 3 -> Icon.DONE;
+            case 6 -> Icon.REFUSED;
+            default -> null;
+        };
     }
 
     private int unfamiliar(String value) {

@@ -3,7 +3,6 @@ package distsys.see.timeline;
 import distsys.model.NodeId;
 import distsys.see.text.Handlers;
 import distsys.see.text.Value;
-import distsys.see.text.Words;
 import distsys.see.view.Memory;
 import distsys.see.view.Template;
 import distsys.trace.Event;
@@ -37,9 +36,14 @@ final class Intervals {
         }
     }
 
-    record Arrow(String sender, String receiver, long from, long to, String words, boolean isLost) {}
+    record Arrow(String sender, String receiver, long from, long to, String words, Event end) {
+        boolean isLost() {
+            return end.kind() == Kind.DROP;
+        }
+    }
 
-    record Mark(long at, String words, boolean isWrong) {}
+    /** @param lane empty if it is about no node */
+    record Mark(long at, String lane, String words, boolean isWrong) {}
 
     /** What is known about a node while the trace is read. */
     private static final class Known {
@@ -53,6 +57,8 @@ final class Intervals {
     final List<Bar> bars = new ArrayList<>();
     final List<Arrow> arrows = new ArrayList<>();
     final List<Mark> marks = new ArrayList<>();
+    /** When partitions begin and end. */
+    final Map<Event, Long> network = new LinkedHashMap<>();
     final boolean isByStep;
     /** How many retransmissions have no arrow. */
     int repeats;
@@ -74,12 +80,11 @@ final class Intervals {
             else if (!Handlers.EFFECTS.contains(e.kind()) && !isAtStart) now = e.seq();
             if (e.isMessage()) message(e, now);
             if (e.kind().atNode() && e.node() != null) read(e, now, nodes.computeIfAbsent(e.node(), _ -> new Known()));
-            if (e.kind() == Kind.FAIL) marks.add(new Mark(now, e.node() + " fails", true));
-            if (e.kind() == Kind.CUT) cut(now, Words.partition(e.payload()));
-            if (e.kind() == Kind.HEAL) heal(now);
+            if (e.kind() == Kind.FAIL) marks.add(new Mark(now, lane(e), e.node() + " fails", true));
+            if (e.kind() == Kind.CUT || e.kind() == Kind.HEAL) network.put(e, now);
             for (LanePlan.Marked marked : List.copyOf(unmarked)) {
                 if (!marked.mark().event().test(e)) continue;
-                marks.add(new Mark(now, marked.mark().label(), marked.mark().violation()));
+                marks.add(new Mark(now, lane(e), marked.mark().label(), marked.mark().violation()));
                 unmarked.remove(marked);
             }
         }
@@ -98,16 +103,12 @@ final class Intervals {
         return trace.moment(!isByStep ? Math.min(instant, trace.end()) : trace.has(instant) ? trace.event(instant).time() : trace.end());
     }
 
-    /** Simultaneous partitions share a line, so they share its label. */
-    private void cut(long now, String words) {
-        String prefix = "partition: ";
-        boolean isShared = !marks.isEmpty() && marks.getLast().at() == now && marks.getLast().words().startsWith(prefix);
-        marks.add(new Mark(now, isShared ? marks.removeLast().words() + "; " + words.substring(prefix.length()) : words, false));
+    private static String lane(Event e) {
+        return e.node() == null ? "" : e.node().name();
     }
 
-    private void heal(long now) {
-        var healed = new Mark(now, "the partition heals", false);
-        if (marks.isEmpty() || !marks.getLast().equals(healed)) marks.add(healed);
+    long instant(Event e) {
+        return isByStep ? e.seq() : e.time();
     }
 
     private void message(Event e, long now) {
@@ -119,7 +120,7 @@ final class Intervals {
         if (isByStep && firstSends.computeIfAbsent(List.of(e.from(), e.to(), e.payload(), e.kind()), _ -> e.cause()) != e.cause()) {
             repeats++;
         } else {
-            arrows.add(new Arrow(e.from().name(), e.to().name(), sentAt.get(e.cause()), now, words, e.kind() == Kind.DROP));
+            arrows.add(new Arrow(e.from().name(), e.to().name(), sentAt.get(e.cause()), now, words, e));
         }
     }
 

@@ -1,5 +1,6 @@
 package distsys.see.timeline;
 
+import distsys.see.cast.Hints;
 import distsys.see.view.Description;
 import distsys.see.view.MessagePattern;
 import distsys.see.view.Template;
@@ -33,6 +34,8 @@ public record LanePlan(List<Part> parts) {
 
     public record Marked(Description.Mark mark) implements Part {}
 
+    public record Hinted(Hints hints) implements Part {}
+
     public record Between(long from, long to) implements Part {}
 
     public enum Flag implements Part { WAIT_GRAPH, DISK, BY_STEP }
@@ -44,6 +47,10 @@ public record LanePlan(List<Part> parts) {
     /** The parts of this type, the latest first. */
     public <T extends Part> List<T> all(Class<T> type) {
         return parts.reversed().stream().filter(type::isInstance).map(type::cast).toList();
+    }
+
+    public Hints hints() {
+        return all(Hinted.class).stream().map(Hinted::hints).findFirst().orElse(Hints.NONE);
     }
 
     String tone(String words, String otherwise) {

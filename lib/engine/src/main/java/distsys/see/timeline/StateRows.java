@@ -1,13 +1,14 @@
 package distsys.see.timeline;
 
 import distsys.model.NodeId;
-import distsys.see.canvas.Canvas;
-import distsys.see.canvas.Labels;
-import distsys.see.canvas.Legend;
-import distsys.see.canvas.Sheet;
-import distsys.see.html.Panes;
-import distsys.see.text.Cut;
+import distsys.see.canvas.Tone;
+import distsys.see.cast.Casting;
+import distsys.see.lanes.LaneChart;
+import distsys.see.lanes.LanePicture;
+import distsys.see.lanes.LaneScene;
+import distsys.see.lanes.Troubles;
 import distsys.see.text.Down;
+import distsys.see.text.Lines;
 import distsys.see.text.Palette;
 import distsys.see.text.Scale;
 import distsys.see.text.Words;
@@ -17,35 +18,51 @@ import distsys.trace.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Draws each node's states as a row of bars, to scale, with partitions and crashes. The looks are those of {@link Sheet#BUSY}. */
-public final class StateRows {
+/** Each node's states as a lane of bars, to scale. Its steps are the instants at which a state changes. */
+public final class StateRows implements LaneScene {
 
     /** Limits that keep an output small: rows in the picture, and states of one node in its description. */
     private static final int ROWS = 12, TOLD = 8;
-    private static final int ROW = 38, BAR = 22, LEFT = 110, RIGHT = Panes.RIGHT - 20, NARROWEST = 3;
-    /** By the look that a {@link Palette} gives: grey for the usual state, blue for a leader, orange for a candidate. */
-    private static final List<String> LOOKS = List.of("k3", "k0", "k1", "k2", "plum", "violet", "red");
+    /** As a fraction of the axis. A briefer state is widened to this, or left out if it follows another such state. */
+    private static final double NARROWEST = 0.005;
 
     private final Trace trace;
     private final List<String> fields;
     private final List<Span> spans;
     private final List<NodeId> nodes;
     private final Palette palette;
+    private final Casting casting;
     private final long from, to;
+    private final LaneChart chart;
+    /** The states that begin at each step. */
+    private final TreeMap<Long, List<Span>> steps = new TreeMap<>();
+    private final List<Long> times;
 
     /** The first field gives the colour. Times are in nanoseconds. */
-    public StateRows(Trace trace, List<String> fields, long from, long to) {
+    public StateRows(Trace trace, List<String> fields, long from, long to, Casting casting) {
         this.trace = trace;
         this.fields = fields;
         this.from = from;
         this.to = to;
+        this.casting = casting;
         List<Span> all = Span.of(trace, fields);
         spans = all.stream().filter(span -> span.to().toNanos() >= from && span.from().toNanos() <= to).toList();
-        nodes = trace.nodes().stream().filter(node -> all.stream().anyMatch(span -> span.node().equals(node))).toList();
-        palette = new Palette(fields.getFirst(), all.stream().limit(nodes.size()).map(this::state).toList(),
+        List<NodeId> known = Lines.of(trace).shown().stream().filter(node -> all.stream().anyMatch(span -> span.node().equals(node))).toList();
+        nodes = known.stream().limit(ROWS).toList();
+        palette = new Palette(fields.getFirst(), all.stream().limit(known.size()).map(this::state).toList(),
                 all.stream().map(this::state).distinct().toList(), Map.of());
+        chart = new LaneChart(nodes.stream().map(NodeId::name).toList(), casting, true);
+        steps.put(to, new ArrayList<>());
+        nodes.forEach(this::addBars);
+        times = List.copyOf(steps.keySet());
+        for (long time : times) chart.steps.add(new LaneChart.Place(at(time), LaneChart.NONE));
+        new Troubles(chart, trace, e -> at(e.time()), e -> steps.headMap(e.time()).size()).addAll();
+        for (long time : Scale.ticks(from, to, 1)) chart.ticks.add(new LaneChart.Tick(at(time), Scale.label(time, to)));
+        if (known.size() > ROWS) chart.notices.add("the first " + ROWS + " of " + known.size() + " nodes");
     }
 
     private String state(Span span) {
@@ -68,7 +85,7 @@ public final class StateRows {
     /** One line for each node: its first states and its last. */
     public List<String> lines() {
         var lines = new ArrayList<String>();
-        for (NodeId node : nodes.stream().limit(ROWS).toList()) {
+        for (NodeId node : nodes.stream().sorted().toList()) {
             List<String> all = of(node).stream().map(span -> words(span) + " from " + Times.text(span.from())).toList();
             lines.add(node.name() + ": " + (all.size() <= TOLD ? String.join("; ", all)
                     : String.join("; ", all.subList(0, TOLD - 1)) + "; …; " + all.getLast()) + ".");
@@ -76,92 +93,57 @@ public final class StateRows {
         return lines;
     }
 
-    /** Draws the picture below {@code top}, and returns where it ends. */
-    public int draw(Canvas canvas, int top) {
-        int rows = Math.min(ROWS, nodes.size()), bottom = top + 10 + rows * ROW;
-        Panes.open(canvas, "the states", new Labels.Box(LEFT - 12, top, RIGHT - LEFT + 32, bottom + 24 - top), 0.36);
-        canvas.open("names", "", 0, 0, Map.of());
-        for (int i = 0; i < rows; i++) {
-            canvas.text("who", Panes.MARGIN, top + 31 + i * ROW, canvas.sheet().fit("who", nodes.get(i).name(), LEFT - Panes.MARGIN - 14));
-        }
-        canvas.close();
-        for (long time : Scale.ticks(from, to, 1)) {
-            canvas.line("grid", x(time), top + 6, x(time), bottom);
-            String label = Scale.label(time, to);
-            int width = canvas.sheet().width("axis", label);
-            canvas.text("axis", Math.clamp(x(time) - width / 2, LEFT - 12, RIGHT + 20 - width), bottom + 17, label);
-        }
-        for (int i = 0; i < rows; i++) row(canvas, nodes.get(i), top + 15 + i * ROW);
-        canvas.close();
-        return legend(canvas, bottom + 40);
+    private double at(long time) {
+        return time < from ? LaneChart.BEFORE : time > to ? LaneChart.AFTER : (double) (time - from) / (to - from);
     }
 
-    private int x(long time) {
-        return LEFT + (int) Math.round((double) (Math.clamp(time, from, to) - from) / (to - from) * (RIGHT - LEFT));
-    }
-
-    private void row(Canvas canvas, NodeId node, int y) {
-        for (Cut cut : Cut.of(trace)) {
-            int left = x(cut.cut().time()), right = x(cut.heal() == null ? to : cut.heal().time());
-            if (right > left && isCutOff(cut, node)) canvas.rectangle("slow", left, y - 6, right - left, BAR + 12, 0);
-        }
-        int free = LEFT;
+    private void addBars(NodeId node) {
+        double free = LaneChart.BEFORE;
         List<Span> own = of(node);
-        boolean endsUp = !trace.isCutOff() && Down.of(trace, node).stream().noneMatch(down -> down.to() >= trace.end());
+        List<Down> downs = Down.of(trace, node);
+        boolean endsUp = !trace.isCutOff() && downs.stream().noneMatch(down -> down.to() >= trace.end());
+        for (Down down : downs) if (down.from() >= from && down.from() <= to) steps.putIfAbsent(down.from(), new ArrayList<>());
         for (Span span : own) {
             // A trace ends with its last event, so the state which that event brings about would otherwise have no width.
             boolean remains = endsUp && span == own.getLast() && span.to().toNanos() == trace.end();
-            int left = Math.max(free, x(span.from().toNanos())), right = x(remains ? to : span.to().toNanos());
+            long begin = span.from().toNanos();
+            double left = Math.max(free, at(begin)), right = remains ? LaneChart.AFTER : at(span.to().toNanos());
             // A brief state keeps a visible sliver, but slivers must not push the row away from the time axis.
-            if (right < left || left > x(span.from().toNanos()) + NARROWEST) continue;
-            free = Math.max(right, left + NARROWEST);
-            bar(canvas, span, left, y, free - left);
-        }
-        for (Down down : Down.of(trace, node)) {
-            if (down.paused() || down.to() < from || down.from() > to) continue;
-            canvas.line("down", x(down.from()), y + BAR / 2, x(down.to()), y + BAR / 2);
-            Panes.unsqueezed(canvas, 0);
-            if (down.from() >= from) for (String look : List.of("rim", "crash")) canvas.cross(look, x(down.from()), y + BAR / 2, 6);
-            canvas.close();
+            if (right < left || left > at(begin) + NARROWEST) continue;
+            free = Math.max(right, Math.min(1, left + NARROWEST));
+            int look = palette.look(state(span));
+            Tone tone = casting.followed().isEmpty() ? Palette.tone(look) : casting.toneIn(words(span), Tone.REST);
+            List<String> texts = Stream.of(words(span), palette.word(state(span))).distinct().toList();
+            chart.bars.add(new LaneChart.Bar(nodes.indexOf(node), left, free, LaneChart.Style.BLOCK, tone, Palette.icon(look), texts));
+            steps.computeIfAbsent(Math.max(from, begin), _ -> new ArrayList<>()).add(span);
         }
     }
 
-    /** Whether the node is on the smaller side; of two equal sides, the first counts as smaller. */
-    private boolean isCutOff(Cut cut, NodeId node) {
-        long own = nodes.stream().filter(other -> cut.side(other) == cut.side(node)).count();
-        long named = nodes.stream().filter(other -> cut.side(other) >= 0).count();
-        return cut.side(node) >= 0 && (2 * own < named || 2 * own == named && cut.side(node) == 0);
+    @Override public LanePicture picture(int width) {
+        return chart.picture(width);
     }
 
-    private void bar(Canvas canvas, Span span, int left, int y, int width) {
-        canvas.rectangle(look(state(span)), left, y, width, BAR, 0);
-        for (String words : List.of(words(span), details(span), span.values().size() == 2 ? span.get(fields.getLast()) + "" : "")) {
-            int needed = canvas.sheet().width("what", words);
-            if (words.isEmpty() || needed + 8 > width) continue;
-            Panes.unsqueezed(canvas, (needed + 8.0) / width);
-            canvas.text("what", left + (width - needed) / 2, y + 16, words);
-            canvas.close();
-            return;
-        }
+    @Override public int frames() {
+        return times.size();
     }
 
-    private String look(String state) {
-        return LOOKS.get(palette.look(state));
+    @Override public int keyFrame() {
+        return times.size() - 1;
     }
 
-    private int legend(Canvas canvas, int middle) {
-        var legend = new Legend(canvas, Panes.MARGIN, Panes.RIGHT, middle);
-        for (String state : palette.values().stream().limit(LOOKS.size()).toList()) {
-            legend.item(canvas.sheet().fit("key", palette.word(state), 200), 26, () -> canvas.rectangle(look(state), 0, -7, 26, 15, 0));
-        }
-        if (!Cut.of(trace).isEmpty()) legend.item("cut off by a partition", 26, () -> canvas.rectangle("slow", 0, -7, 26, 15, 0));
-        if (nodes.stream().flatMap(node -> Down.of(trace, node).stream()).anyMatch(down -> !down.paused())) {
-            legend.item("crash, then down", 32, () -> {
-                canvas.line("down", 6, 0, 32, 0);
-                canvas.cross("crash", 6, 0, 6);
-            });
-        }
-        if (nodes.size() > ROWS) legend.note("the first " + ROWS + " of " + nodes.size() + " nodes");
-        return legend.bottom() + 2;
+    @Override public String clock(int frame) {
+        return Times.text(times.get(frame));
+    }
+
+    @Override public String words(int frame) {
+        long time = times.get(frame);
+        Stream<String> crashes = nodes.stream().filter(node -> Down.of(trace, node).stream()
+                .anyMatch(down -> down.from() == time && !down.paused())).map(node -> node.name() + " crashes.");
+        return Stream.concat(crashes, steps.get(time).stream().map(span -> span.node().name() + ": " + words(span) + "."))
+                .limit(4).collect(Collectors.joining(" "));
+    }
+
+    @Override public String description() {
+        return String.join(" ", lines());
     }
 }

@@ -1,5 +1,6 @@
 /**
- * Draws what clients did, as bars from call to return. {@code Timeline} hands over the {@link distsys.see.timeline.Operations};
- * {@link distsys.see.timeline.TimelineFigure} draws them in rows, or in columns where the picture is narrow.
+ * Timelines, as charts of {@link distsys.see.lanes lanes}. {@link distsys.see.timeline.OperationLanes} draws what clients did, from call to
+ * return. {@link distsys.see.timeline.StateRows} draws a field of each node, and {@link distsys.see.timeline.IntervalScene} all that an
+ * author can ask for beyond that.
  */
 package distsys.see.timeline;

@@ -2,6 +2,7 @@ package distsys.see.touch;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import distsys.see.canvas.Tokens;
 import distsys.see.html.HtmlCard;
 import distsys.see.html.Scripts;
 import distsys.see.text.Markup;
@@ -11,8 +12,8 @@ import java.util.function.UnaryOperator;
 /** A question with a button for each answer. */
 public final class Poll implements Responders.Responder {
 
-    private static final String OPTION = "display:inline-block;margin:8px 8px 0 0;padding:6px 14px;border:1px solid #8a919e;"
-            + "border-radius:6px;", CHOSEN = "background:#1f2430;color:#fff;font-weight:600";
+    private static final String OPTION = "display:inline-block;margin:8px 8px 0 0;padding:6px 14px;border:1px solid " + Tokens.WIRE + ";"
+            + "border-radius:6px;", CHOSEN = "background:" + Tokens.INK + ";color:" + Tokens.PAPER + ";font-weight:600";
 
     private final List<String> options;
     private final UnaryOperator<String> lock;
@@ -39,7 +40,7 @@ public final class Poll implements Responders.Responder {
             out.append("<li style=\"").append(OPTION).append(option.equals(chosen) ? CHOSEN : "").append("\">").append(Markup.xml(option))
                     .append("</li> ");
         }
-        out.append("</ul><p style=\"margin:8px 0 0;color:#5f6673\">").append(Markup.xml(note)).append("</p></div>");
+        out.append("</ul><p style=\"margin:8px 0 0;color:" + Tokens.MUTED + "\">").append(Markup.xml(note)).append("</p></div>");
         return Responders.element(name, "", out.toString());
     }
 

@@ -3,9 +3,14 @@ package distsys.see.touch;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import distsys.model.NodeId;
 import distsys.run.Fault;
 import distsys.see.SpaceTime;
+import distsys.see.cast.CastRun;
+import distsys.see.cast.Casting;
+import distsys.see.cast.Hints;
 import distsys.see.html.Scripts;
+import distsys.see.text.Json;
 import distsys.see.touch.Branches.Branch;
 import distsys.see.touch.Experiment.Result;
 import distsys.trace.Event;
@@ -88,6 +93,9 @@ public final class Touchable implements Responders.Responder {
         if (first == null || !refusal(first.trace()).isEmpty()) return null;
         ObjectNode hello = Responders.object().put("script", Scripts.ofTouch()).put("title", look.title()).put("from", look.from())
                 .put("to", look.to()).put("opener", look.opener());
+        Trace trace = first.trace();
+        var cast = new CastRun(trace, Casting.of(trace, trace.nodes().stream().map(NodeId::name).toList(), Hints.NONE));
+        hello.put("cast", Json.of(cast.json(trace.nodes(), trace.events())));
         return hello.set("run", described(List.of()));
     }
 

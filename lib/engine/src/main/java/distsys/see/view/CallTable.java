@@ -1,5 +1,6 @@
 package distsys.see.view;
 
+import distsys.see.canvas.Tokens;
 import distsys.see.html.HtmlCard;
 import distsys.see.text.Markup;
 import distsys.see.view.Evidence.Call;
@@ -15,7 +16,8 @@ import java.util.function.ToLongFunction;
 /** The story of a failure outside a cluster: the last calls that matter, with their results and what they changed. */
 public final class CallTable {
 
-    private static final String CELL = "padding:4px 8px 4px 0;border-top:1px solid #e5e7eb;background:#fff;color:#1f2430;text-align:left;"
+    private static final String CELL = "padding:4px 8px 4px 0;border-top:1px solid " + Tokens.RULE
+            + ";background:none;color:inherit;text-align:left;"
             + "vertical-align:top;white-space:normal;max-width:none";
 
     private final List<Call> rows = new ArrayList<>();

@@ -36,8 +36,8 @@ public final class CodePane {
     /** A document in which the debugger fills the window. */
     static String page(String title, String html) {
         return Page.document(title, """
-                body{margin:8px;background:#f3f4f6}main{max-width:1500px;margin:auto;--ds-height:max(520px,100vh - 130px)}
-                .ds-view{margin:auto!important}@media (prefers-color-scheme:dark){body{background:#15181e}}
+                :root{color-scheme:light dark}body{margin:8px}main{max-width:1500px;margin:auto;--ds-height:max(520px,100vh - 130px)}
+                .ds-view{margin:auto!important}
                 """, html);
     }
 }

@@ -1,5 +1,7 @@
 package distsys.see.view;
 
+import distsys.see.canvas.Tokens;
+import distsys.see.canvas.Tone;
 import distsys.see.text.Markup;
 import distsys.trace.Kind;
 import distsys.trace.Plural;
@@ -10,7 +12,7 @@ import java.util.stream.Stream;
 /** The numbered steps that led to a failure. Styles are inline, for untrusted notebooks; live/view.js makes the steps clickable. */
 final class FailureStory {
 
-    static final String MUTED = "color:#5f6673", RED = "color:#b3270f";
+    static final String MUTED = "color:" + Tokens.MUTED, RED = "color:" + Tone.HARM.strong();
 
     /** @param remark what the check says about the step */
     private record Entry(Effects effects, String time, String sentence, String detail, String remark) {}

@@ -1,8 +1,8 @@
-// After story.js, for the same roots: a belief says what it rests on when it is pointed at, and leads to the step in which it
+// After belief-steps.js, for the same roots: a belief says what it rests on when it is pointed at, and leads to the step in which it
 // began. One belief can be reached by Tab; from there the arrow keys go to the next in their direction.
 
 roots.forEach(root => {
-  const says = make("p", {"class": "ds-says", "aria-live": "polite"}, "Point at a belief to see what it rests on. A click leads to where it began.");
+  const says = make("p", {"class": "ds-basis", "aria-live": "polite"}, "Point at a belief to see what it rests on. A click leads to where it began.");
   const place = c => c.dataset.at.split(" ").map(Number);
   const cells = () => [...root.querySelectorAll("g.go")].sort((a, b) => place(a)[0] - place(b)[0] || place(a)[1] - place(b)[1]);
   const cell = e => e.target.closest && e.target.closest("g.go");
@@ -31,7 +31,7 @@ roots.forEach(root => {
     const slider = root.querySelector("input[type=range]"), svg = [...root.querySelectorAll(".ds-body")].pop();
     if (!says.isConnected) {
       svg.setAttribute("role", "group");
-      root.querySelector(".ds-bar").after(says);
+      root.querySelector(".ds-player").after(says);
       svg.addEventListener("click", e => { if (cell(e)) { say(e); go(slider, cell(e)); } });
     }
     cells().forEach(c => c.classList.toggle("new", c.dataset.k === slider.value));

@@ -2,9 +2,15 @@
 
 const pen = document.createElement("canvas").getContext("2d"), widths = new Map();
 /** Sizes in pixels; negative for bold. */
-const FONTS = {lb: 14, lostname: 14, num: 12, say: 13, crashname: 13, upname: 13, badname: -14, flagname: -14, cutname: 13, name: -14, axis: 13,
-  faultname: 13, pausename: 13};
-const glyphs = {};
+const FONTS = {lb: 14, word: -14, num: 12, axis: 12, name: -16, say: 14, sayWrong: 14, loud: -16, loudWrong: -16};
+/** How much wider and higher than its words a bubble is. */
+const PADDINGS = {say: [16, 9], sayWrong: [41, 9], loud: [16, 16], loudWrong: [41, 16]};
+let glyphs = {};
+// Widths that were measured in a fallback font are wrong once the page's own has arrived.
+document.fonts.addEventListener("loadingdone", () => {
+  glyphs = {};
+  widths.clear();
+});
 /** ASCII is added up letter by letter: labels with numbers are all different, and measuring each one is slow. Kerning is negligible. */
 function width(look, text) {
   if (/[^ -~–…]/.test(text)) return measured(look, text);
@@ -17,7 +23,7 @@ function measured(look, text) {
   const key = look + text;
   if (!widths.has(key)) {
     if (widths.size > 20000) widths.clear();
-    pen.font = (FONTS[look] < 0 ? "600 " : "") + Math.abs(FONTS[look]) + 'px Inter,"Segoe UI",Helvetica,Arial,sans-serif';
+    pen.font = (FONTS[look] < 0 ? "600 " : "") + Math.abs(FONTS[look]) + "px var(--ds-sans)";
     widths.set(key, pen.measureText(text).width);
   }
   return widths.get(key);
@@ -46,7 +52,7 @@ function wrap(look, text, most, lines) {
 /** The shapes that a label can take without losing a word, in a picture with so much room. */
 function shapes(look, text, room) {
   const narrow = [190, 120].map(most => wrap(look, text, most, 3)).filter(s => s.replaceAll("\n", " ") === text);
-  return [...new Set([wrap(look, text, Math.min(340, room), room < 340 ? 5 : 3), ...narrow])];
+  return [...new Set([wrap(look, text, Math.min(340, room - (PADDINGS[look]?.[0] ?? 0)), room < 340 ? 5 : 3), ...narrow])];
 }
 
 // A spot is [x, y, share of the label's width to the left of x, share of its height above y].
@@ -91,8 +97,8 @@ function Columns(right) {
 function Labels(area) {
   const reserved = Columns(area[2]), taken = Columns(area[2]), lines = Columns(area[2]), avoid = line => lines.add(line, line.route.hull);
   const size = (look, text) => {
-    const rows = text.split("\n");
-    return [Math.max(...rows.map(row => width(look, row))), rows.length * (Math.abs(FONTS[look]) + 2)];
+    const rows = text.split("\n"), [wider, higher] = PADDINGS[look] ?? [0, 0];
+    return [Math.max(...rows.map(row => width(look, row))) + wider, rows.length * (Math.abs(FONTS[look]) + 2) + higher];
   };
   const box = ([w, h], x, y, left, above) => [x - w * left - 3, y - h * above, x + w * (1 - left) + 3, y + h * (1 - above)];
   function free(b) {
@@ -140,5 +146,13 @@ function Labels(area) {
     if (best) { taken.add(best.box); avoid({route: best.leader}); }
     return best;
   }
-  return {reserve: b => reserved.add(b), avoid, place, callout};
+  /** Above all lanes, whatever lines cross there. */
+  function onTop(look, text, [x, y]) {
+    const needs = size(look, text), b = box(needs, Math.max(area[0] + 3, Math.min(x - needs[0] / 2, area[2] - needs[0] - 3)), 1, 0, 0);
+    if (taken.near(b, o => overlap(o, b)) || b[3] > y - 12) return null;
+    taken.add(b);
+    return {look, text, box: b, leader: Route(Math.max(b[0] + 8, Math.min(x, b[2] - 8)), b[3], x, y - 12)};
+  }
+
+  return {reserve: b => reserved.add(b), avoid, place, callout, onTop};
 }

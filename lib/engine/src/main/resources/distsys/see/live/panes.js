@@ -1,16 +1,9 @@
-// Fits a picture in panes (Panes.java) to its window. The names of the rows stay in view; the rest of each pane is squeezed as far as it
+// After elements.js. Fits a picture in panes (Panes.java) to its window. The names of the rows stay in view; the rest of each pane is squeezed as far as it
 // allows and then scrolls on its own; the legend becomes text that wraps.
 
-const OURS = {"data-lm-suppress-shortcuts": "true"};
-/** Letters of 13 pixels still have 10. */
-const LEAST_SCALE = 0.8;
+/** A label of 14 pixels still has 12. */
+const LEAST_SCALE = 0.86;
 
-function make(name, attributes, ...children) {
-  const e = document.createElement(name);
-  for (const k in attributes) e.setAttribute(k, attributes[k]);
-  e.append(...children);
-  return e;
-}
 const bytes = base64 => Uint8Array.from(atob(base64), c => c.charCodeAt(0));
 
 /** A part of the picture that was drawn, with these shapes in it. */

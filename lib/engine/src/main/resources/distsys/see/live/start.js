@@ -3,9 +3,9 @@
 const roots = [...document.querySelectorAll(".ds-trace." + id)].filter(root => !root.dataset.live);
 roots.forEach(root => { root.dataset.live = "1"; });
 if (roots.length && window.DecompressionStream && window.ResizeObserver) {
-  unpack(word).then(text => {
+  Promise.all([unpack(word), options.drawings && unpackFrames(options.drawings)]).then(([text, drawings]) => {
     const before = options.before.length ? options.before : text.match(/^# nodes: .*$/m)[0].slice(9).split(" ").map(() => ({}));
     const story = Story(read(text), before, options.lines);
-    roots.forEach(root => enliven(root, story, options));
+    roots.forEach(root => enliven(root, story, drawings, options));
   }).catch(problem => console.error("the diagram stays a picture:", problem));
 }

@@ -1,7 +1,6 @@
-// Makes every copy of one diagram on the page live: slider, filters, states, why. No globals, no network; learners' words only ever
+// Makes every copy of one diagram on the page live: the player and, behind Inspect, filters, states and why. No globals, no network; learners' words only ever
 // go through textContent.
 
-const calm = window.matchMedia && matchMedia("(prefers-reduced-motion: reduce)").matches;
 const choice = (label, options) => make("select", {"aria-label": label, ...OURS}, ...options.map(([value, text]) => make("option", {value}, text)));
 
 /** What the third filter offers: a word and which events it lets through. */
@@ -15,16 +14,20 @@ const SORTS = [
   ["said", "what nodes say", (s, i) => s.kind[i] === "log"],
 ];
 const FAULTS = new Set(["crash", "restart", "pause", "resume", "cut", "heal", "fault", "calm", "drop"]), NEW_FAULTS = new Set(["crash", "pause", "cut", "fault"]);
+/** A run of no more events than this is drawn whole: see Window. */
+const WHOLE = 400;
+const SHADES = "filled: causal past · hollow: causal future · dashed: concurrent";
 const PAGE = 100, MOST_ROWS = 12, MOST_FLYING = 8;
 
-function enliven(root, story, options) {
+function enliven(root, story, drawings, options) {
   const count = story.count, many = count > 40, seq = i => story.seq[i], find = number => story.place.has(number) ? story.place.get(number) : -1;
   const notes = options.notes.map(n => [find(n[0]), n[1], n[2]]).filter(n => n[0] >= 0);
-  const box = root.querySelector(".ds-picture"), svg = shape("svg", "ds-st ds-live-picture", {role: "group", "aria-label": "space-time diagram: " + number(count) + " events"});
+  const box = root.querySelector(".ds-picture"), svg = shape("svg", "ds-ln ds-live-picture", {role: "group", "aria-label": "space-time diagram: " + number(count) + " events"});
   const cut = options.cut.map(find).filter(i => i >= 0);
   const detail = {numbered: options.numbered, withArguments: options.withArguments, toScale: false};
   const picture = Picture(svg, story, {notes, cut, title: options.title, selected: find(options.selected), knots: options.knots,
-    path: options.path.map(find), detail});
+    path: options.path.map(find), detail, cast: options.cast});
+  const still = drawings && Still(svg, story, picture, drawings), inspect = root.querySelector(".ds-inspect");
   const {warp, unwarp} = picture;
   const chosen = options.fields ? options.fields.split(" ") : null;
   const violations = [...new Set([...notes.filter(n => n[2]).map(n => n[0]), ...range(count).filter(i => story.kind[i] === "fail")])].sort((a, b) => a - b);
@@ -33,19 +36,21 @@ function enliven(root, story, options) {
   // Before the first step nothing is selected, and all stands at one instant: the slider, the states, the line in the picture.
   let at = -1, start = 0;
   const here = () => at < 0 ? start : at;
-  let view = null, tone = new Array(count).fill("n"), match = null, matched = count, why = null, timer = null, listFrom = -1;
+  let view = null, tone = new Array(count).fill("n"), match = null, matched = count, why = null, listFrom = -1;
+  // The library's own drawing is shown until the reader asks for another view or for other details.
+  let isStill = false, hasStepped = false, moments = [];
   const first = story.time[0] || 0, last = Math.max(first + 1, story.time[count - 1] || 0);
   const whole = [options.from <= first && options.to >= last ? Math.min(first, options.from) : first, last];
 
   // ---- controls
-  const back = button("◂ Back", () => { stop(); step(-1); }), on = button("Next ▸", () => { stop(); step(1); }), play = button("Play", film);
-  const slider = make("input", {type: "range", min: 0, max: count - 1, step: 1, value: 0, "aria-label": "step through the " + number(count) + " events", ...OURS});
-  const says = make("p", {"class": "ds-says"}, "Step with the slider or the arrow keys, or choose an event in the picture."), live = make("p", {"class": "ds-live", "aria-live": "polite"});
+  const player = Player({name: "step through the " + number(count) + " events", seek, next: (i, by) => next(i + by, by), inspect,
+    pace: () => [isCalm() ? 2000 : 900, 1], colours: options.cast.colours});
+  const live = make("p", {"class": "ds-live", "aria-live": "polite"}), stop = player.pause;
   const nodes = choice("show one node", [["", "all nodes"], ...story.lines.map(i => [i, story.names[i]])]);
   const types = choice("show one type of message", [["", "all types"], ...[...new Set(range(count).map(i => FAULTS.has(story.kind[i]) && story.kind[i] !== "drop" ? "" : story.type(i)).filter(Boolean))].sort().map(t => [t, t])]);
   const sorts = choice("show one kind of event", [["", "all events"], ...SORTS.filter(s => range(count).some(i => s[2](story, i))).map(s => [s[0], s[1]])]);
   const shown = make("span", {"class": "ds-count"}), goto = make("input", {type: "text", inputmode: "numeric", size: 6, "aria-label": "go to event number", placeholder: "# number", ...OURS});
-  const bar = make("div", {"class": "ds-bar"}, back, play, on, slider), tools = make("div", {"class": "ds-bar ds-tools"});
+  const tools = make("div", {"class": "ds-bar ds-tools"});
   if (count > 12) tools.append(nodes, types, sorts, shown);
   if (many) tools.append(goto);
   if (violations.length) tools.append(button("! Violation", () => jump(violations)));
@@ -53,9 +58,9 @@ function enliven(root, story, options) {
   tools.append(toggle("Numbers", "numbered"));
   if (range(count).some(i => story.kind[i] === "send" && RECORD.test(story.what[i]))) tools.append(toggle("Arguments", "withArguments"));
   if (options.knots.length) tools.append(toggle("To scale", "toScale"));
-  const out = button("−", () => zoom(2), {"aria-label": "show more time"}), into = button("+", () => zoom(0.5), {"aria-label": "show less time"}), all = button("Whole run", () => { look(whole); });
+  const out = button("−", () => zoom(2), {"aria-label": "show more time"}), into = button("+", () => zoom(0.5), {"aria-label": "show less time"}), all = button("Whole run", () => look(whole));
   if (count > 12) tools.append(make("span", {"class": "ds-zoom"}, out, into, all));
-  const strip = make("canvas", {"class": "ds-strip", "aria-hidden": "true", height: 22}), hidden = make("p", {"class": "ds-hidden"}), key = legend(), network = make("p", {"class": "ds-network"});
+  const strip = make("canvas", {"class": "ds-strip", "aria-hidden": "true", height: 22}), hidden = make("p", {"class": "ds-hidden"}), network = make("p", {"class": "ds-network"});
   const reasons = make("div", {"class": "ds-why"}), old = root.querySelector(".ds-states"), table = make("table", {"class": "ds-state"}), details = root.querySelector(".ds-text");
   const list = make("ol", {"class": "ds-list"}), pages = make("div", {"class": "ds-bar"}), style = make("style", {}, CSS);
   const states = make("details", {"class": "ds-states"}, make("summary", OURS, "The state of each node"), table);
@@ -71,22 +76,6 @@ function enliven(root, story, options) {
     }, {"aria-pressed": String(detail[name])});
     return b;
   }
-  function legend() {
-    const has = k => story.kind.includes(k), p = make("p", {"class": "ds-key"});
-    const signs = [["p", "●", "causal past"], ["f", "○", "causal future"], ["x", "◌", "elsewhere (dashed)"], ["s", "◆", "selected"]];
-    if (has("send")) signs.push(["w", "•", "on its way"]);
-    if (has("drop")) signs.push(["x", "×", "lost"]);
-    if (has("cut")) signs.push(["c", "┄", "partition"]);
-    if (cut.length) signs.push(["y", "▬", "the cut; bold arrows cross it"]);
-    if (has("crash")) signs.push(["r", "×", "crash, then dotted"]);
-    if (has("pause")) signs.push(["x", "▭", "paused"]);
-    if (has("fault")) signs.push(["c", "ϟ", "another fault"]);
-    // Shades and messages on their way are drawn only once an event is selected.
-    signs.forEach(([look, sign, text], k) => p.append(make("span", k < 4 || look === "w" ? {"class": "ds-shaded"} : {},
-      make("span", {"class": "ds-" + look, "aria-hidden": "true"}, sign), " " + text)));
-    return p;
-  }
-
   // ---- what is shown
   const matches = i => i >= 0 && (match === null || match[i] === 1);
   function filter() {
@@ -98,44 +87,51 @@ function enliven(root, story, options) {
     live.textContent = match === null ? "all events" : number(matched) + " of " + number(count) + " events";
     listFrom = -1;
     shade();
-    ends();
+    tellPlayer();
     overview();
     panel(here());
     fillList();
   }
   [nodes, types, sorts].forEach(s => s.addEventListener("change", filter));
 
-  /** The nearest event that the filter lets through, from i on in this direction; -1 if there is none. */
+  const isShown = i => story.time[i] >= options.from && story.time[i] <= options.to;
+  /** Outside Inspect, a step is something that can be seen: a whole handler, a loss or a fault. */
+  function isStep(i) {
+    if (inspect.open || options.isAboutEvents) return matches(i);
+    if (!isShown(i) && isStill && count <= WHOLE) return false;
+    const mark = picture.marks[picture.markOf[i]], has = kind => mark.events.some(j => story.kind[j] === kind);
+    if (!mark) return FAULTS.has(story.kind[i]);
+    return story.kind[i] === "fail" || i === mark.events[0] && (!["start", "fire"].includes(story.kind[i]) || has("send") || has("log")
+        || story.kind[i] === "fire" && Boolean(story.fields[i]));
+  }
+
+  /** The nearest step from i on in this direction; -1 if there is none. */
   function next(i, direction) {
-    while (i >= 0 && i < count && !matches(i)) i += direction;
+    while (i >= 0 && i < count && !isStep(i)) i += direction;
     return i >= 0 && i < count ? i : -1;
   }
-  function step(direction) {
-    const i = next(here() + direction, direction);
-    if (i >= 0) show(i);
-    return i >= 0;
+
+  function seek(i) {
+    hasStepped = true;
+    const direction = i >= here() ? 1 : -1, onward = matches(i) ? i : next(i, direction);
+    show(onward >= 0 ? onward : Math.max(0, next(i, -direction)));
+    shade();
+    tellPlayer();
   }
-  function ends() {
-    const first = next(here() - 1, -1) < 0, last = next(here() + 1, 1) < 0, focused = document.activeElement;
-    // A disabled button receives no keys.
-    if (focused === back && first || focused === on && last) keys();
-    back.disabled = first;
-    on.disabled = last;
-  }
+
   /** From here on the arrow keys step. */
-  const keys = () => slider.focus({preventScroll: true});
+  const keys = player.focus;
+
   function jump(places) {
-    stop();
-    const i = places.find(p => p > here());
-    show(i === undefined ? places[0] : i);
-    live.textContent = says.textContent;
+    player.go(places.find(p => p > here()) ?? places[0]);
   }
+
   goto.addEventListener("keydown", e => {
     if (e.key !== "Enter") return;
     e.preventDefault();
     const i = find(parseInt(goto.value.replace(/[#,\s]/g, ""), 10));
-    if (i >= 0) { stop(); show(i); live.textContent = says.textContent; }
-    else live.textContent = says.textContent = "There is no event " + goto.value + "; the numbers go from #" + seq(0) + " to #" + seq(count - 1) + ".";
+    if (i >= 0) player.go(i);
+    else live.textContent = hidden.textContent = `There is no event ${goto.value}; the numbers go from #${seq(0)} to #${seq(count - 1)}.`;
   });
 
   // ---- the view
@@ -147,8 +143,16 @@ function enliven(root, story, options) {
     else if (wanted[0] < whole[0]) view = [whole[0], Math.min(whole[1], unwarp(warp(whole[0]) + span))];
     else view = [Math.max(whole[0], unwarp(warp(whole[1]) - span)), whole[1]];
     if (view[1] < view[0] + 1) view[1] = view[0] + 1;
+    isStill = false;
+    redraw();
+  }
+
+  function redraw() {
     pixels = room();
-    const drawn = picture.draw(view, pixels);
+    if (isStill) picture.adopt(still.draw(pixels));
+    const drawn = isStill ? {lacking: []} : picture.draw(view, pixels);
+    if (isStill) moments = picture.drawn().track.moments;
+    layTrack();
     hidden.textContent = drawn.many && !options.simple ? number(drawn.marks) + " marks in view, too many for labels: show less time with +"
       : drawn.lacking.length ? "No room in the picture for " + drawn.lacking.join("; ")
       : drawn.hidden && !options.simple ? "+ " + drawn.hidden + (drawn.hidden === 1 ? " label" : " labels") + " without room: see the events in words"
@@ -159,6 +163,33 @@ function enliven(root, story, options) {
     out.disabled = all.disabled = isWhole;
     strip.style.display = isWhole ? "none" : "";
   }
+  function layTrack() {
+    const {track, share, seen} = picture.drawn(), isInView = i => story.time[i] >= view[0] && story.time[i] <= view[1];
+    const distance = (i, wanted) => Math.abs(share(i) - wanted);
+    const nearest = wanted => seen.map(m => m.events[0]).filter(isStep).sort((a, b) => distance(a, wanted) - distance(b, wanted))[0] ?? -1;
+    const own = moments.filter(([, i]) => isStill || isInView(i)).map(([at, i, ...rest]) => [isStill ? at : share(i), i, ...rest]);
+    const notices = [...track.notice.split(" · ").filter(part => !SHADES.includes(part)), isShading() ? SHADES : ""];
+    player.lay({...track, last: count - 1, share, nearest, moments: own, notice: notices.filter(Boolean).join(" · ")});
+    tellPlayer();
+  }
+
+  /** Otherwise a step only veils what comes later. */
+  const isShading = () => at >= 0 && !options.simple && (inspect.open || options.isAboutEvents);
+
+  /** Outside Inspect, the sentence tells what the whole handler does. */
+  function tellPlayer() {
+    const i = here(), own = picture.marks[picture.markOf[i]]?.events ?? [];
+    const does = ["start", "fire"].includes(story.kind[i]) ? own.find(j => ["send", "log"].includes(story.kind[j])) ?? i : i;
+    const plain = story.deed(does).replace(/^the /, "The ") + ".", isFull = inspect.open || options.isAboutEvents;
+    player.show(i, isFull ? "#" + seq(i) + " · " + sentence(i) : plain, "", "#" + seq(i) + ", " + sentence(i));
+  }
+
+  inspect.addEventListener("toggle", () => {
+    shade();
+    layTrack();
+    overview();
+  });
+
   function zoom(by) {
     const [from, to] = view.map(warp), now = at >= 0 ? warp(story.time[at]) : NaN, middle = now >= from && now <= to ? now : (from + to) / 2;
     look([middle - (middle - from) * by, middle + (to - middle) * by].map(unwarp));
@@ -173,6 +204,10 @@ function enliven(root, story, options) {
   }
   function begin() {
     const selected = find(options.selected), inside = picture.marks.filter(m => m.time >= options.from && m.time <= options.to).length;
+    if (still && count <= WHOLE || still && isShown(start)) {
+      [view, isStill] = [[options.from, Math.max(options.from + 1, Math.min(options.to, last))], true];
+      return redraw();
+    }
     if (inside <= room() / 7) view = [options.from, Math.min(options.to, last)];
     else view = around(selected >= 0 ? selected : cut.length ? cut[0] : start, selected < 0 && point >= 0);
     look(view);
@@ -180,12 +215,12 @@ function enliven(root, story, options) {
   new ResizeObserver(() => {
     if (!root.isConnected) return;
     measured = 0;
-    if (room() !== pixels) look(view);
+    if (room() !== pixels) requestAnimationFrame(redraw);
   }).observe(box);
 
   /** The whole run as a strip: where the view is, where things go wrong, what the filter lets through. */
   function overview() {
-    if (view[0] <= whole[0] && view[1] >= whole[1]) return;
+    if (!inspect.open || view[0] <= whole[0] && view[1] >= whole[1]) return;
     const w = pixels, ratio = window.devicePixelRatio || 1, pen = strip.getContext("2d"), x = t => (t - whole[0]) / (whole[1] - whole[0]) * (w - 2) + 1;
     if (strip.width !== w * ratio) {
       strip.width = w * ratio;
@@ -197,14 +232,17 @@ function enliven(root, story, options) {
     pen.clearRect(0, 0, strip.width, strip.height);
     pen.drawImage(ground.image, 0, 0);
     pen.scale(ratio, ratio);
-    pen.strokeStyle = "#1f2430";
-    pen.fillStyle = "rgba(31,36,48,.10)";
+    pen.strokeStyle = pen.fillStyle = colour("var(--ds-ink)");
     const a = x(view[0]), b = Math.max(a + 4, x(view[1]));
-    pen.fillRect(a, 0.5, b - a, 21);
     pen.strokeRect(a, 0.5, b - a, 21);
-    pen.fillStyle = "#1f2430";
     pen.fillRect(x(story.time[here()]) - 1, 0, 2, 22);
   }
+  /** A canvas knows nothing of its page's theme. */
+  function colour(token) {
+    strip.style.color = token;
+    return getComputedStyle(strip).color;
+  }
+
   /** What of the strip stays from step to step. */
   let ground = null;
   function density(w, ratio, x) {
@@ -212,11 +250,11 @@ function enliven(root, story, options) {
     pen.scale(ratio, ratio);
     for (let i = 0; i < count; i++) if (matches(i)) bins[Math.floor(x(story.time[i]))]++;
     const most = Math.max(...bins, 1);
-    pen.fillStyle = "#0072B2";
+    pen.fillStyle = colour("var(--ds-wire)");
     bins.forEach((b, i) => { if (b) pen.fillRect(i, 20 - 3 - 13 * b / most, 1, 3 + 13 * b / most); });
-    pen.fillStyle = "#7c3aed";
+    pen.fillStyle = colour("var(--ds-fault)");
     for (const o of story.troubles) pen.fillRect(x(story.time[o.from]), 20, Math.max(2, x(o.until < count ? story.time[o.until] : last) - x(story.time[o.from])), 2);
-    pen.fillStyle = "#CC3311";
+    pen.fillStyle = colour("var(--ds-harm)");
     for (const i of violations) { pen.beginPath(); pen.moveTo(x(story.time[i]), 0); pen.lineTo(x(story.time[i]) + 4, 8); pen.lineTo(x(story.time[i]) - 4, 8); pen.fill(); }
     return image;
   }
@@ -224,15 +262,16 @@ function enliven(root, story, options) {
     const t = whole[0] + e.offsetX / strip.clientWidth * (whole[1] - whole[0]);
     let low = 0, high = count - 1;
     while (low < high) { const m = (low + high) >> 1; if (story.time[m] < t) low = m + 1; else high = m; }
-    stop();
-    show(low);
     keys();
+    player.go(low);
   });
 
   let tabStop = null, address = null;
   function shade() {
-    const line = why ? why.set : new Set(), m = picture.shade(at, tone, matches, line, here(), options.simple);
-    const drawn = picture.drawn();
+    const drawn = picture.drawn(), m = picture.marks[picture.markOf[at]], i = here(), veils = hasStepped && next(i + 1, 1) >= 0;
+    picture.shade(isShading() ? at : -1, tone, matches, why ? why.set : new Set());
+    const isMarked = (isShading() || hasStepped || inspect.open) && story.time[i] >= view[0] && story.time[i] <= view[1];
+    drawn.front.innerHTML = isMarked ? instantIn(drawn.frame, ...drawn.place(i), veils && !isShading()) : "";
     if (drawn.many) return;
     if (!drawn.ready) {
       for (const s of drawn.seen) {
@@ -244,29 +283,30 @@ function enliven(root, story, options) {
       drawn.ready = true;
     }
     if (tabStop) tabStop.setAttribute("tabindex", "-1");
-    tabStop = m && m.g || drawn.seen.length && drawn.seen[0].g || null;
+    tabStop = drawn.seen.includes(m) && m.g || drawn.seen.length && drawn.seen[0].g || null;
     if (tabStop) tabStop.setAttribute("tabindex", "0");
   }
   /** A mark that stands for several events offers them in turn. */
   function choose(g) {
     const events = (g.dataset.all || g.dataset.seq).split(" ").map(n => find(+n)), k = events.indexOf(at);
-    show(events[(k + 1) % events.length]);
-    if (!statesChosen) statesChosen = states.open = true;
+    if (!options.simple && !statesChosen) statesChosen = inspect.open = states.open = true;
+    player.go(events[(k + 1) % events.length]);
   }
   const focusMark = () => { if (tabStop) tabStop.focus({preventScroll: true}); };
   svg.addEventListener("click", e => {
     stop();
     const g = e.target.closest("g.e");
     if (g) { choose(g); focusMark(); return; }
-    const r = svg.getBoundingClientRect(), i = picture.nearest((e.clientX - r.left) * pixels / r.width, (e.clientY - r.top) * picture.height() / r.height);
-    if (i >= 0) show(i);
+    const {x, y} = pointIn(svg, e), i = picture.nearest(x, y);
+    if (i >= 0) player.go(i);
     keys();
   });
   svg.addEventListener("keydown", e => {
     const g = e.target.closest("g.e"), direction = {ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1}[e.key];
     if (!g) return;
     if (e.key === "Enter" || e.key === " ") choose(g);
-    else if (direction) { stop(); step(direction); } else return;
+    else if (direction) player.step(direction);
+    else return;
     focusMark();
     e.preventDefault();
     e.stopPropagation();
@@ -277,27 +317,19 @@ function enliven(root, story, options) {
   function show(i) {
     i = Math.max(0, Math.min(count - 1, i));
     if (i === at) return;
-    // Asked before anything is written: afterwards the answer would cost a layout of the page.
-    const voice = !timer && document.activeElement && document.activeElement.tagName === "BUTTON";
+    const wasShading = isShading();
     at = i;
-    key.classList.add("ds-selected");
-    tone = options.simple ? story.seq.map((_, j) => j === i ? "s" : "n") : story.tones(i);
-    const text = "#" + seq(i) + " · " + sentence(i);
-    slider.value = i;
-    slider.setAttribute("aria-valuetext", "#" + seq(i) + ", " + sentence(i));
-    says.textContent = text;
-    // The slider and the marks speak for themselves, and a film should not chatter: only the buttons need a voice.
-    live.textContent = voice ? text : "";
+    tone = story.tones(i);
     if (why && !why.set.has(i)) clearWhy();
     const t = warp(story.time[i]), [from, to] = view.map(warp), span = to - from, margin = span * 0.03;
-    if (t < from || t > to || t > to - margin && view[1] < whole[1] || t < from + margin && view[0] > whole[0]) {
+    const isAtEdge = !isStill && (t > to - margin && view[1] < whole[1] || t < from + margin && view[0] > whole[0]);
+    if (t < from || t > to || isAtEdge) {
       look([t - span * 0.25, t + span * 0.75].map(unwarp));
     } else {
-      shade();
+      if (wasShading !== isShading()) layTrack();
       overview();
     }
     panel(i);
-    ends();
     fillList();
     if (options.linked) {
       // The address follows when the steps pause: browsers make each change of it dear.
@@ -339,9 +371,9 @@ function enliven(root, story, options) {
   function tell(line, text) {
     const steps = make("span", {"class": "ds-bar"});
     why = {set: new Set(line)};
-    for (const i of line.slice(0, 12)) steps.append(button("#" + seq(i), () => show(i), {"aria-label": "#" + seq(i) + ", " + sentence(i)}));
+    for (const i of line.slice(0, 12)) steps.append(button("#" + seq(i), () => player.go(i), {"aria-label": "#" + seq(i) + ", " + sentence(i)}));
     if (line.length > 12) steps.append(make("span", {}, "… " + number(line.length - 12) + " more"));
-    reasons.replaceChildren(make("p", {}, text), steps, button("Close", () => { clearWhy(); shade(); slider.focus(); }));
+    reasons.replaceChildren(make("p", {}, text), steps, button("Close", () => { clearWhy(); shade(); keys(); }));
     shade();
   }
   function explain(n, field, f) {
@@ -376,35 +408,12 @@ function enliven(root, story, options) {
     pages.replaceChildren(...wanted.length > PAGE ? [earlier, later, make("span", {}, number(page + 1) + "–" + number(Math.min(wanted.length, page + PAGE)) + " of " + number(wanted.length))] : []);
   }
 
-  // ---- playing
-  function stop() {
-    clearInterval(timer);
-    timer = null;
-    play.textContent = "Play";
-  }
-  function film() {
-    if (timer) return stop();
-    if (next(here() + 1, 1) < 0) show(Math.max(0, next(0, 1)));
-    play.textContent = "Pause";
-    timer = setInterval(() => { if (!root.isConnected || !step(1)) stop(); }, calm ? 2000 : 700);
-  }
-  slider.addEventListener("input", () => {
-    stop();
-    const wanted = +slider.value, direction = wanted >= at ? 1 : -1;
-    let i = next(wanted, direction);
-    if (i < 0) i = next(wanted, -direction);
-    if (i >= 0) show(i);
-    slider.value = at;
-  });
-  // Before the first step the slider may stand where a key leads, and would then say nothing.
-  slider.addEventListener("keydown", e => { if (at < 0 && e.key === (start === 0 ? "Home" : start === count - 1 ? "End" : "")) show(start); });
   // Whoever has pressed a button goes on with the arrow keys.
   root.addEventListener("keydown", e => {
     const direction = {ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1}[e.key];
     if (!direction || e.target.tagName !== "BUTTON" || e.ctrlKey || e.altKey || e.metaKey) return;
-    stop();
     keys();
-    step(direction);
+    player.step(direction);
     e.preventDefault();
     e.stopPropagation();
   });
@@ -412,29 +421,26 @@ function enliven(root, story, options) {
   // ---- into the page
   root.prepend(style);
   root.querySelectorAll(".ds-still").forEach(e => e.remove());
-  const img = box.querySelector("img");
-  box.style.overflowX = "visible";
-  if (img) img.replaceWith(svg); else box.replaceChildren(svg);
-  // What a step changes comes first, so that it is seen beside the picture; how to look at it comes after.
-  box.after(strip, bar, says, live, network, reasons, ...options.simple ? [hidden] : [tools, hidden, key]);
+  box.append(svg);
   const hasStates = story.fields.some(Boolean) || Object.keys(story.clocks).length || story.troubles.some(o => o.node >= 0);
-  if (old) old.remove();
-  if (hasStates) reasons.after(states);
+  old?.remove();
+  // What the author has asked for is in view, and the rest is behind Inspect.
+  const asked = hasStates && options.withFields ? [reasons, states] : [];
+  box.after(player.element, live, ...asked);
+  details.before(...options.simple ? [] : [strip, tools], hidden, network, ...asked.length ? [] : [reasons, ...hasStates ? [states] : []]);
   details.querySelectorAll("ol").forEach(o => o.remove());
   details.querySelector("summary").textContent = (count === 1 ? "The event" : "The " + number(count) + " events") + " in words";
   details.append(pages, list);
   details.addEventListener("toggle", fillList);
-  // It opens where a question is answered, where something goes wrong or is marked, or else where the part that is shown begins.
-  const isShown = i => story.time[i] >= options.from && story.time[i] <= options.to;
+  // It opens where a question is answered, where something goes wrong or is marked, or else where the part that is shown ends.
   const point = options.simple ? -1 : violations.filter(isShown).at(-1) ?? notes.map(n => n[0]).filter(isShown).at(-1) ?? -1;
-  start = options.path.length ? find(options.path[0]) : point >= 0 ? point : story.time.findIndex(t => t >= options.from);
+  start = options.path.length ? find(options.path[0]) : point >= 0 ? point : range(count).findLast(i => isShown(i) && isStep(i)) ?? -1;
   if (start < 0) start = count - 1;
-  if (story.kind[start] === "start") while (start + 1 < count && story.time[start + 1] === story.time[start]) start++;
-  slider.value = start;
-  slider.setAttribute("aria-valuetext", "#" + seq(start) + ", " + sentence(start));
   begin();
   const linked = options.linked && /^#e(\d+)$/.exec(location.hash), selected = linked ? find(+linked[1]) : find(options.selected);
-  if (selected >= 0) show(selected);
-  else { panel(start); ends(); }
+  if (linked) inspect.open = true;
+  if (selected >= 0) show(selected); else panel(start);
+  shade();
+  tellPlayer();
   if (options.reason) tell(options.path.map(find).filter(i => i >= 0), options.reason);
 }

@@ -50,9 +50,9 @@ function Chart(title, isSuccess, moveCursor) {
     return shown.flatMap(({second, pin, isYours}, i) => {
       // Pins that would overlap move aside; their lines stay at the right time.
       left = Math.min(Math.max(x(second), left + size), width - (shown.length - i - 0.5) * size);
-      return [upright(second, {stroke: isYours ? "#b3abe6" : "#9aa1ad", "stroke-dasharray": isYours ? "none" : "3 3"}),
+      return [upright(second, {stroke: isYours ? "var(--ds-fault)" : "var(--ds-wire)", "stroke-dasharray": isYours ? "none" : "3 3"}),
         shape("rect", {x: left - size / 2, y: 2, width: size - 0.5, height: PIN, rx: isYours ? 8 : 3,
-          fill: isYours ? "#5b4bc4" : "#596070"}), label(left, 14, pin, "ds-inverse")];
+          fill: isYours ? "var(--ds-fault)" : "var(--ds-muted)"}), label(left, 14, pin, "ds-inverse")];
     });
   }
 
@@ -61,9 +61,9 @@ function Chart(title, isSuccess, moveCursor) {
     levels = levelsOf(visible().flatMap(line => line.points).filter(value => value !== null), title.endsWith("(%)"));
     const pieces = visible().flatMap(line => stretches(line.points).map(points => ({line, points, route: `M${points.join("L")}`})));
     drawing.replaceChildren(
-      ...levels.flatMap(level => [shape("path", {d: `M${LEFT} ${y(level)}H${x(now)}`, stroke: "#e5e7eb"}),
+      ...levels.flatMap(level => [shape("path", {d: `M${LEFT} ${y(level)}H${x(now)}`, stroke: "var(--ds-rule)"}),
         label(LEFT - 5, y(level) + 4, figure(level), "ds-level")]),
-      ...isSuccess ? pieces.map(({points, route}) => shape("path", {d: `${route}V${y(100)}H${points[0][0]}Z`, fill: "#cc331126"})) : [],
+      ...isSuccess ? pieces.map(({points, route}) => shape("path", {d: `${route}V${y(100)}H${points[0][0]}Z`, fill: "color-mix(in srgb,var(--ds-harm) 15%,transparent)"})) : [],
       ...markers(),
       ...pieces.map(({line, points, route}) => points.length > 1 ? stroke(line, route)
         : shape("circle", {cx: points[0][0], cy: points[0][1], r: 2.5, fill: line.colour})));
@@ -79,11 +79,11 @@ function Chart(title, isSuccess, moveCursor) {
     const every = now > 120 ? 60 : 30, ticks = Array.from({length: Math.floor(now / every) + 1}, (_, i) => i * every);
     crosshair.replaceChildren(
       ...ticks.filter(tick => Math.abs(x(tick) - x(cursor)) > 31).map(tick => label(x(tick), height - 4, clock(tick))),
-      upright(cursor, {stroke: "#1f2430", "stroke-width": 1.5}),
-      shape("rect", {x: x(cursor) - 18, y: height - 16, width: 36, height: 16, rx: 4, fill: "#1f2430"}),
+      upright(cursor, {stroke: "var(--ds-ink)", "stroke-width": 1.5}),
+      shape("rect", {x: x(cursor) - 18, y: height - 16, width: 36, height: 16, rx: 4, fill: "var(--ds-ink)"}),
       label(x(cursor), height - 4, clock(cursor), "ds-inverse"),
       ...visible().filter(line => valueOf(line) !== null)
-        .map(line => shape("circle", {cx: x(cursor), cy: y(valueOf(line)), r: 4, fill: line.colour, stroke: "#fff"})));
+        .map(line => shape("circle", {cx: x(cursor), cy: y(valueOf(line)), r: 4, fill: line.colour, stroke: "var(--ds-paper)"})));
   }
 
   function toggle(line) {

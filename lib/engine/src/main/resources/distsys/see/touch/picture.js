@@ -5,6 +5,8 @@ const NEAR_LINE = 9, NEAR_MESSAGE = 18;
 /** How many pixels a mark should have when the view is chosen; and the most marks that a view may have. */
 const MARK_ROOM = 14, MOST_MARKS = 300;
 
+const FATE_LOOKS = {s: "rest ds-s", m: "id1 ds-m", n: "id2 ds-n", g: "fault ds-g"};
+
 /** An answer of the engine, read: the events of both runs, and the messages of the new one, named as MessageName.java names them. */
 function Changed(answer) {
   const trace = read(answer.trace), {fates} = answer, counts = new Map(), messages = new Map();
@@ -30,7 +32,7 @@ function Changed(answer) {
 
 /** `choose` is given {message} or {node, at}; `moved` is called when other things have come into view. */
 function DifferencePicture(choose, moved) {
-  const svg = shape("svg", "ds-st", {role: "img"}), box = make("div", {}, svg), note = make("span", {"class": "ds-note"});
+  const svg = shape("svg", "ds-ln", {role: "img"}), box = make("div", {}, svg), note = make("span", {"class": "ds-note"});
   const earlier = button("◂ Earlier", () => pan(-0.6)), later = button("Later ▸", () => pan(0.6));
   const out = button("−", () => zoom(2), {"aria-label": "show more time"});
   const into = button("+", () => zoom(0.5), {"aria-label": "show less time"});
@@ -59,11 +61,11 @@ function DifferencePicture(choose, moved) {
   function look(wanted) {
     view = wanted;
     const {story, fates} = run, result = picture.draw(view, pixels = room()), {seen, flown} = picture.drawn();
-    const tone = (...events) => !isChanged ? "" : "ds-" + [..."gnms"].find(fate => events.some(i => fates[i] === fate));
-    if (result.many) picture.shade(-1, story.seq.map(() => "n"), () => true, new Set(), 0);
-    for (const a of result.many ? [] : flown) for (const g of [a.g, a.l]) g?.setAttribute("class", tone(a.d < 0 ? a.s : a.d));
-    for (const m of result.many ? [] : seen) m.g.setAttribute("class", tone(m.events[0]));
-    for (const g of svg.querySelectorAll("[data-i]")) g.setAttribute("class", tone(+g.dataset.i));
+    const fate = i => FATE_LOOKS[fates[i]];
+    if (result.many) picture.shade(-1, story.seq.map(() => "n"), () => true, new Set());
+    for (const a of result.many || !isChanged ? [] : flown) for (const g of [a.g, a.l]) g?.setAttribute("class", fate(a.d < 0 ? a.s : a.d));
+    for (const m of result.many ? [] : seen) m.g.setAttribute("class", "shown " + (isChanged ? fate(m.events[0]) : ""));
+    for (const g of isChanged ? svg.querySelectorAll("[data-i]") : []) g.setAttribute("class", fate(+g.dataset.i));
     const span = story.moment(Math.round(view[0])) + " to " + story.moment(Math.round(Math.min(view[1], last())));
     svg.setAttribute("aria-label", `Space-time diagram, ${span}. The list below has its messages.`);
     const beyond = story.time.filter((t, i) => fates[i] !== "s" && (t < view[0] || t > view[1])).length;
@@ -88,7 +90,7 @@ function DifferencePicture(choose, moved) {
     move(middle - (middle - view[0]) * by, span * by);
   }
 
-  const rows = () => [...svg.querySelectorAll(".pill")].map(pill => pill.y.baseVal.value + pill.height.baseVal.value / 2);
+  const rows = () => run.story.lines.map(picture.row);
   const arrows = () => picture.drawn().many ? [] : picture.drawn().flown.filter(a => run.fates[a.d] !== "g" && run.messages.has(a.s));
 
   function under(event) {
@@ -134,7 +136,7 @@ function DifferencePicture(choose, moved) {
     show(changed, differs) {
       [run, isChanged, chosen, pointed] = [changed, differs, null, null];
       const culprit = run.story.place.get(run.culprit), notes = culprit === undefined ? [] : [[culprit, "fails here", true]];
-      picture = Picture(svg, run.story, {notes, cut: [], title: run.failure, selected: -1});
+      picture = Picture(svg, run.story, {notes, cut: [], title: run.failure, selected: -1, cast: JSON.parse(hello.cast)});
       const first = run.story.time[run.fates.search(/[^s]/)];
       look(isMoved && !(first < view[0] || first > view[1]) ? view : suitable());
     },

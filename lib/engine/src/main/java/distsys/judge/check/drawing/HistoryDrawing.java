@@ -177,7 +177,7 @@ public final class HistoryDrawing implements Shown {
     }
 
     @Override public byte[] png() {
-        return isGraph ? PixelCanvas.png(Sheet.DIAGRAM, graph()::draw) : timeline().png();
+        return isGraph ? PixelCanvas.png(Sheet.GRAPH, graph()::draw) : timeline().png();
     }
 
     @Override public String toString() {

@@ -1,0 +1,234 @@
+package distsys.see.cast;
+
+import distsys.model.NodeId;
+import distsys.see.canvas.Icon;
+import distsys.see.canvas.Tone;
+import distsys.see.text.Palette;
+import distsys.trace.Event;
+import distsys.trace.Kind;
+import distsys.trace.Trace;
+import distsys.trace.TraceDetails;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * Who is a person, what each node looks like, and who or what has the identity colours: the
+ * followed values if there are any, and otherwise the people. A node that nothing is known about
+ * is a server.
+ */
+public final class Casting {
+
+    /** The field in which a scripted client says what it is doing. */
+    public static final String DOING = "doing";
+    public static final Casting NONE = of(List.of(), Hints.NONE);
+
+    /** Some words of a text, in the colour of whom or what they name. */
+    public record Phrase(String text, Tone tone) {}
+
+    private final Hints hints;
+    private final Set<String> people;
+    private final Map<String, Tone> identities = new LinkedHashMap<>();
+
+    /** In a class of its own, so that {@link #NONE} can be made first. */
+    private static final class Names {
+        static final Pattern PERSON = Pattern.compile("(?i:ann|bob|cy|cai|cat|cem|dan|dee|eve"
+                + "|alice|carol|dave|buyer|customer|clerk|admin|operator|you)"
+                + "|c\\d+|(?i:client).*|(?i:user|reader|writer)\\d*");
+        static final Pattern CLIENT = Pattern.compile(".*Client|Script|Asker|Customer");
+        static final List<String> FIRST = List.of("Ann", "Bob");
+    }
+
+    private Casting(Hints hints, Set<String> people) {
+        this.hints = hints;
+        this.people = people;
+        if (!hints.followed().isEmpty()) {
+            hints.followed().forEach(this::identify);
+            return;
+        }
+        // Ann and Bob keep their colours from one picture to the next.
+        for (int i = 0; i < Names.FIRST.size(); i++) {
+            String name = Names.FIRST.get(i);
+            if (people.contains(name)) identities.put(name, Tone.IDENTITIES.get(i));
+        }
+        if (people.size() <= Tone.IDENTITIES.size()) people.forEach(this::identify);
+    }
+
+    private void identify(String name) {
+        Tone.IDENTITIES.stream().filter(tone -> !identities.containsValue(tone)).findFirst()
+                .ifPresent(free -> identities.putIfAbsent(name, free));
+    }
+
+    /** For a picture that knows only names. */
+    public static Casting of(Collection<String> names, Hints hints) {
+        return of(names, Set.of(), hints);
+    }
+
+    /** For a history, in which every row is a client's unless its name says otherwise. */
+    public static Casting ofClients(Collection<String> names, Hints hints) {
+        return of(names, Set.copyOf(names), hints);
+    }
+
+    /** @param rows the names in the picture, which need not all be nodes */
+    public static Casting of(Trace trace, Collection<String> rows, Hints hints) {
+        var names = new LinkedHashSet<String>();
+        var clients = new LinkedHashSet<String>();
+        TraceDetails details = TraceDetails.of(trace);
+        for (NodeId node : trace.nodes()) {
+            names.add(node.name());
+            if (Names.CLIENT.matcher(details.className(node).orElse("")).matches()) {
+                clients.add(node.name());
+            }
+        }
+        for (Event e : trace.keptOfKind(Kind.START)) {
+            if (trace.changes().getOrDefault(e.seq(), Map.of()).containsKey(DOING)) {
+                clients.add(e.node().name());
+            }
+        }
+        if (clients.containsAll(names)) clients.clear();
+        return of(rows, clients, hints);
+    }
+
+    private static Casting of(Collection<String> names, Set<String> clients, Hints hints) {
+        var people = new LinkedHashSet<String>();
+        for (String name : names) {
+            Icon own = hints.icons().getOrDefault(name, byName(name));
+            if (own == Icon.PERSON || own == null && clients.contains(name)) people.add(name);
+        }
+        return new Casting(hints, people);
+    }
+
+    /** By the first word of the name, as in {@code bankA}; null if that says nothing. */
+    private static Icon byName(String name) {
+        if (Names.PERSON.matcher(name).matches()) return Icon.PERSON;
+        int end = Math.min(1, name.length());
+        while (end < name.length() && Character.isLowerCase(name.charAt(end))) end++;
+        String word = name.substring(0, end).toLowerCase(Locale.ROOT);
+        if (Set.of("database", "db", "storage").contains(word)) return Icon.DISK;
+        return Names.FIRST.contains(name.substring(0, end)) ? Icon.PERSON : Hints.named(word);
+    }
+
+    public List<String> followed() {
+        return hints.followed();
+    }
+
+    public boolean isPerson(String node) {
+        return people.contains(node);
+    }
+
+    /** The same with the people outermost, where their messages cross the fewest lanes. */
+    public <T> List<T> peopleOutermost(List<T> rows, Function<T, String> name) {
+        List<T> outer = rows.stream().filter(row -> isPerson(name.apply(row))).toList();
+        if (outer.isEmpty()) return rows;
+        var sorted = new ArrayList<>(rows);
+        sorted.removeAll(outer);
+        int above = outer.size() == 1 && !outer.contains(rows.getFirst()) ? 0 : (outer.size() + 1) / 2;
+        sorted.addAll(0, outer.subList(0, above));
+        sorted.addAll(outer.subList(above, outer.size()));
+        return sorted;
+    }
+
+    public Icon body(String node) {
+        Icon own = hints.icons().getOrDefault(node, byName(node));
+        return own != null ? own : isPerson(node) ? Icon.PERSON : Icon.SERVER;
+    }
+
+    /** Whether its name says that it is the leader. */
+    public boolean leads(String node) {
+        return !isPerson(node) && !node.equals("true") && Palette.isLeader(node);
+    }
+
+    /** {@link Tone#REST} unless it is a person who has a colour. */
+    public Tone tone(String node) {
+        return followed().isEmpty() ? identities.getOrDefault(node, Tone.REST) : Tone.REST;
+    }
+
+    /** That of the value which it carries, or else of the person who sends or receives it. */
+    public Tone message(String sender, String receiver, String payload) {
+        if (!followed().isEmpty()) return toneIn(payload, Tone.REST);
+        return tone(sender) != Tone.REST ? tone(sender) : tone(receiver);
+    }
+
+    /** The followed values that the text contains as whole words. */
+    public List<String> valuesIn(String text) {
+        return followed().stream().filter(value -> find(text, value, 0) >= 0).toList();
+    }
+
+    /** The colour of the first followed value in the text. */
+    public Tone toneIn(String text, Tone otherwise) {
+        List<String> values = valuesIn(text);
+        return values.isEmpty() ? otherwise : identities.get(values.getFirst());
+    }
+
+    /** The icon of a value; null if it has none, and is shown by its {@link #initial}. */
+    public Icon thing(String value) {
+        return hints.icons().getOrDefault(value, Hints.named(value));
+    }
+
+    /** The last word if that is short, as in {@code x = 7}, and otherwise the first letter. */
+    public static String initial(String value) {
+        String last = value.substring(Math.max(value.lastIndexOf(' '), value.lastIndexOf('=')) + 1);
+        boolean isShort = !last.isEmpty() && last.length() <= 2;
+        return isShort ? last : value.substring(0, value.offsetByCodePoints(0, 1));
+    }
+
+    /** Who or what has which colour. */
+    public Map<String, Tone> identities() {
+        return identities;
+    }
+
+    /** The same for a script. */
+    public Map<String, String> colours() {
+        var colours = new LinkedHashMap<String, String>();
+        identities.forEach((name, tone) -> colours.put(name, tone.key()));
+        return colours;
+    }
+
+    /** A title or a sentence, divided at the words that have a colour. */
+    public List<Phrase> phrases(String text) {
+        var phrases = new ArrayList<Phrase>();
+        for (int done = 0; done < text.length(); ) {
+            int next = text.length();
+            String word = "";
+            for (String name : identities.keySet()) {
+                int at = find(text, name, done);
+                if (at < 0 || at >= next) continue;
+                next = at;
+                word = name;
+            }
+            if (next > done) phrases.add(new Phrase(text.substring(done, next), Tone.INK));
+            if (!word.isEmpty()) phrases.add(new Phrase(word, identities.get(word)));
+            done = next + word.length();
+        }
+        return phrases;
+    }
+
+    /** Where the word next stands on its own, or -1. The name of a record's field is no value. */
+    private static int find(String text, String word, int from) {
+        for (int at = text.indexOf(word, from); at >= 0; at = text.indexOf(word, at + 1)) {
+            int end = at + word.length();
+            boolean isFieldName = text.startsWith("=", end) && at > 0
+                    && (text.charAt(at - 1) == '(' || text.startsWith(", ", at - 2));
+            if (!continuesWord(text, at - 1, -1) && !continuesWord(text, end, 1) && !isFieldName) {
+                return at;
+            }
+        }
+        return -1;
+    }
+
+    /** A decimal point continues a number. */
+    private static boolean continuesWord(String text, int at, int direction) {
+        if (at < 0 || at >= text.length()) return false;
+        char c = text.charAt(at);
+        if (c != '.') return Character.isLetterOrDigit(c) || c == '_';
+        int beyond = at + direction;
+        return beyond >= 0 && beyond < text.length() && Character.isDigit(text.charAt(beyond));
+    }
+}

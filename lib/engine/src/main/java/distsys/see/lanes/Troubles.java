@@ -1,0 +1,148 @@
+package distsys.see.lanes;
+
+import distsys.model.NodeId;
+import distsys.run.Halt;
+import distsys.see.canvas.Icon;
+import distsys.see.canvas.Tone;
+import distsys.see.lanes.LaneChart.Bar;
+import distsys.see.lanes.LaneChart.Moment;
+import distsys.see.lanes.LaneChart.Place;
+import distsys.see.lanes.LaneChart.Sign;
+import distsys.see.lanes.LaneChart.Style;
+import distsys.see.lanes.LaneChart.Tag;
+import distsys.see.lanes.LaneChart.Tear;
+import distsys.see.lanes.LaneChart.Weight;
+import distsys.see.text.Cut;
+import distsys.see.text.Words;
+import distsys.trace.Event;
+import distsys.trace.Kind;
+import distsys.trace.Trace;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
+
+/** Adds a run's crashes, pauses and partitions to a chart, so that all kinds of lanes agree. */
+public final class Troubles {
+
+    private final LaneChart chart;
+    private final Trace trace;
+    private final ToDoubleFunction<Event> instant;
+    private final ToLongFunction<Event> step;
+    /** By lane; null for one that is no node's. */
+    private final List<NodeId> nodes = new ArrayList<>();
+    private final List<Cut> cuts;
+
+    /**
+     * @param instant where an event is in the chart, or {@code BEFORE} or {@code AFTER} it
+     * @param step    the player's step for an event
+     */
+    public Troubles(LaneChart chart, Trace trace, ToDoubleFunction<Event> instant,
+                    ToLongFunction<Event> step) {
+        this.chart = chart;
+        this.trace = trace;
+        this.instant = instant;
+        this.step = step;
+        var byName = new LinkedHashMap<String, NodeId>();
+        for (NodeId node : trace.nodes()) byName.put(node.name(), node);
+        for (LaneChart.Lane lane : chart.lanes) nodes.add(byName.get(lane.name()));
+        cuts = Cut.of(trace);
+    }
+
+    public void addAll() {
+        addOutages();
+        cuts.forEach(this::addPartition);
+    }
+
+    private void addOutages() {
+        var since = new LinkedHashMap<NodeId, Event>();
+        for (Event e : trace.events()) {
+            boolean begins = e.kind() == Kind.CRASH || e.kind() == Kind.PAUSE;
+            boolean ends = e.kind() == Kind.RESTART || e.kind() == Kind.RESUME;
+            if (!begins && !ends || !nodes.contains(e.node())) continue;
+            if (since.containsKey(e.node())) addOutage(since.remove(e.node()), at(e));
+            if (begins) since.put(e.node(), e);
+            if (isShown(at(e))) addSign(e);
+        }
+        for (Event begin : since.values()) addOutage(begin, LaneChart.AFTER);
+    }
+
+    private double at(Event e) {
+        return instant.applyAsDouble(e);
+    }
+
+    private static boolean isShown(double at) {
+        return at >= 0 && at <= 1;
+    }
+
+    private void addOutage(Event begin, double end) {
+        if (at(begin) > 1 || end < 0) return;
+        boolean isCrash = begin.kind() == Kind.CRASH;
+        String why = Halt.is(begin) ? Words.inside(begin)
+                : begin.payload().isEmpty() ? "" : ": " + Words.brief(begin.payload());
+        List<String> words = !isCrash ? List.of("paused")
+                : why.isEmpty() ? List.of("crashed") : List.of("crashed" + why, "crashed");
+        chart.bars.add(new Bar(nodes.indexOf(begin.node()), at(begin), end, Style.DOWN, Tone.FAULT,
+                null, words));
+    }
+
+    private void addSign(Event e) {
+        var place = new Place(at(e), nodes.indexOf(e.node()));
+        if (e.kind() == Kind.RESTART) {
+            chart.signs.add(new Sign(place, Tone.REST, Icon.RESTART, ""));
+            chart.tags.add(new Tag(place, "word", Tone.REST, List.of("restarts"), Weight.ORDINARY));
+        } else if (e.kind() != Kind.RESUME) {
+            Icon icon = e.kind() == Kind.CRASH ? Icon.CRASH : Icon.PAUSE;
+            chart.signs.add(new Sign(place, Tone.FAULT, icon, ""));
+            addMoment(e, e.node().name() + (icon == Icon.CRASH ? " crashes" : " pauses"), icon);
+        }
+    }
+
+    private void addMoment(Event e, String words, Icon icon) {
+        chart.moments.add(new Moment(at(e), words, Tone.FAULT, icon, step.applyAsLong(e)));
+    }
+
+    private void addPartition(Cut cut) {
+        double from = at(cut.cut()), to = cut.heal() == null ? LaneChart.AFTER : at(cut.heal());
+        if (from > 1 || to <= 0) return;
+        List<Integer> walls = walls(cut);
+        String sides = Words.partition(cut.cut().payload());
+        // One tear says it all, if it cuts every lane from those on its other side, both ways.
+        boolean isPlain = walls.size() == 1 && !cut.cut().payload().contains("/>")
+                && nodes.stream().filter(Objects::nonNull).allMatch(node -> cut.side(node) >= 0);
+        List<String> words = isPlain ? List.of("partition") : List.of(sides, "partition");
+        for (int wall : walls) {
+            boolean isRepeat = chart.tears.stream().anyMatch(tear -> tear.wall() == wall
+                    && tear.from() == from && tear.to() == to);
+            if (isRepeat) continue;
+            chart.tears.add(new Tear(wall, from, to, wall == walls.getFirst() ? words : List.of()));
+        }
+        if (isShown(from)) addMoment(cut.cut(), walls.isEmpty() ? sides : "partition", Icon.PARTITION);
+        if (isShown(to)) addMoment(cut.heal(), "heals", Icon.HEAL);
+    }
+
+    /** The lanes after which the next one that the partition names is on another side. */
+    private List<Integer> walls(Cut cut) {
+        var walls = new ArrayList<Integer>();
+        for (int lane = 0, last = -1; lane < nodes.size(); lane++) {
+            if (nodes.get(lane) == null || cut.side(nodes.get(lane)) < 0) continue;
+            if (last >= 0 && cut.side(nodes.get(lane)) != cut.side(nodes.get(last))) walls.add(last);
+            last = lane;
+        }
+        return walls;
+    }
+
+    /** The first tear that stops this lost message, or {@code NONE}. */
+    public int wall(Event drop) {
+        int from = nodes.indexOf(drop.from()), to = nodes.indexOf(drop.to());
+        var walls = cuts.stream()
+                .filter(cut -> cut.during(drop.time()))
+                .filter(cut -> cut.side(drop.from()) != cut.side(drop.to()))
+                .flatMap(cut -> walls(cut).stream())
+                .filter(wall -> wall >= Math.min(from, to) && wall < Math.max(from, to))
+                .mapToInt(wall -> wall);
+        return (from < to ? walls.min() : walls.max()).orElse(LaneChart.NONE);
+    }
+}

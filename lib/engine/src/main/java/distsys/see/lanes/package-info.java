@@ -1,0 +1,9 @@
+/**
+ * Draws everything that has a lane for each node and time along it: space-time diagrams (Lamport
+ * 1978, figures 1–3), stories, timelines and histories.
+ *
+ * <p>Each of those says what happens in a {@link distsys.see.lanes.LaneChart}, without any pixels.
+ * A {@link distsys.see.lanes.LanePicture} is that chart at one width. Time runs to the right, or
+ * downwards where the picture is narrow. Internal.
+ */
+package distsys.see.lanes;
