@@ -2,12 +2,14 @@ package distsys;
 
 import distsys.model.Copyable;
 import distsys.model.Node;
+import distsys.model.NodeId;
 import distsys.run.tape.Replay;
 import distsys.see.Shown;
 import distsys.see.touch.ChangeableView;
 import distsys.see.touch.Experiment;
 import distsys.see.view.Description;
 import distsys.see.view.Description.Rule;
+import distsys.see.view.Extras;
 import distsys.see.view.MessagePattern;
 import distsys.see.view.Template;
 import distsys.see.view.View;
@@ -60,6 +62,7 @@ public final class ClusterView extends Copyable<ClusterView> implements Shown {
     private int nth = 1;
     private Predicate<Event> opening;
     private boolean still;
+    private Extras extras = Extras.NONE;
     private View view;
 
     /** @param nodes whose classes declare messages that this run may not have sent */
@@ -274,7 +277,21 @@ public final class ClusterView extends Copyable<ClusterView> implements Shown {
         return with(v -> v.marks = and(marks, new Description.Mark(event, words, true)));
     }
 
-    /** Opens as the architecture diagram; a button starts the animation. */
+    /** Colours the messages, values and entries that contain one of these words, as {@link distsys.see.SpaceTime#follow} does. */
+    public ClusterView follow(String... values) {
+        return adding(extras.with(extras.hints().following(values)));
+    }
+
+    /** Draws these nodes, or followed values, as another thing, as {@link distsys.see.SpaceTime#icon} does. */
+    public ClusterView icon(String names, String icon) {
+        return adding(extras.with(extras.hints().withIcon(names, icon, trace.nodes().stream().map(NodeId::name).toList())));
+    }
+
+    ClusterView adding(Extras other) {
+        return with(v -> v.extras = other);
+    }
+
+    /** Opens as the architecture diagram; Play starts the animation. */
     public ClusterView diagram() {
         return with(v -> v.still = true);
     }
@@ -323,7 +340,7 @@ public final class ClusterView extends Copyable<ClusterView> implements Shown {
         if (view == null) {
             view = new View(trace, new Description(title, subtitle, new Description.Cards(colour, badge, log, rows),
                     new Description.Messages(labels, notes, routine, bulk, timers), new Description.Places(tiers, regions, clients, roles),
-                    new Description.Focus(from, to, request, nth, until, opening, still), marks));
+                    new Description.Focus(from, to, request, nth, until, opening, still), marks, extras));
             if (hasCode()) view = opensWithCode ? view.debugging(replay) : view.offering(replay);
         }
         return view;

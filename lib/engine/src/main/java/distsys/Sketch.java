@@ -4,6 +4,7 @@ import distsys.model.Copyable;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.see.Shown;
+import distsys.see.view.Extras;
 import distsys.trace.Kind;
 import java.util.Arrays;
 import java.util.List;
@@ -32,6 +33,8 @@ public final class Sketch extends Copyable<Sketch> implements Shown {
     private List<Link> links = List.of();
     private List<Role> roles = List.of();
     private Map<String, String> contents = Map.of();
+    private Extras extras = Extras.NONE;
+    private List<String> data = List.of();
     private ClusterView view;
 
     Sketch(String title, String... tiers) {
@@ -61,17 +64,68 @@ public final class Sketch extends Copyable<Sketch> implements Shown {
         return with(sketch -> sketch.links = Stream.concat(links.stream(), Stream.of(link)).toList());
     }
 
-    /** The heading inside these boxes, whose names are separated by spaces: {@code role("s1 s2", "tablet server")}. */
+    /** What these boxes are, beside their names, whose names are separated by spaces: {@code role("s1 s2", "tablet server")}. */
     public Sketch role(String boxes, String words) {
         words(boxes).forEach(this::known);
         return with(sketch -> sketch.roles = Stream.concat(roles.stream(), Stream.of(new Role(boxes, words))).toList());
     }
 
-    /** A line of text inside these boxes: {@code holds("s1", "rows a to m")}. */
+    /** A line of text beside these boxes: {@code holds("s1", "rows a to m")}. */
     public Sketch holds(String boxes, String words) {
         var all = new TreeMap<>(contents);
         words(boxes).forEach(box -> all.put(known(box), words));
         return with(sketch -> sketch.contents = all);
+    }
+
+    /** Colours the arrows and the contents that name one of these values, as {@link distsys.see.SpaceTime#follow} does. */
+    public Sketch follow(String... values) {
+        return with(sketch -> sketch.extras = extras.with(extras.hints().following(values)));
+    }
+
+    /** Draws these boxes as another thing: {@code icon("before after", "cart")}. See {@link distsys.see.SpaceTime#icon}. */
+    public Sketch icon(String boxes, String icon) {
+        return with(sketch -> sketch.extras = extras.with(extras.hints().withIcon(boxes, icon, names)));
+    }
+
+    /** Draws these words as blocks wherever {@link #holds} has them, each in a column of its own: {@code things("A B C D")}. */
+    public Sketch things(String words) {
+        return with(sketch -> sketch.extras = extras.withThings(words(words).toList()));
+    }
+
+    /** A partition between these boxes and those: {@code partition("phone", "laptop")}. It stops no arrow; {@link #lostArrow} does. */
+    public Sketch partition(String boxes, String others) {
+        Stream.of(boxes, others).flatMap(Sketch::words).forEach(this::known);
+        return with(sketch -> sketch.extras = extras.withPartition(boxes + " / " + others));
+    }
+
+    /** Draws the arrows with these labels thick, because they carry the data. Call it after adding them. */
+    public Sketch data(String... labels) {
+        Stream.of(labels).forEach(this::labelled);
+        return with(sketch -> sketch.data = Stream.concat(data.stream(), Stream.of(labels)).toList());
+    }
+
+    /** Points with these words at a box, or at the arrow with this label. */
+    public Sketch mark(String boxOrLabel, String words) {
+        if (!names.contains(boxOrLabel)) labelled(boxOrLabel);
+        return with(sketch -> sketch.extras = extras.with(new Extras.Callout(boxOrLabel, "", words, false)));
+    }
+
+    /** The same in red, for what goes wrong. */
+    public Sketch violation(String boxOrLabel, String words) {
+        if (!names.contains(boxOrLabel)) labelled(boxOrLabel);
+        return with(sketch -> sketch.extras = extras.with(new Extras.Callout(boxOrLabel, "", words, true)));
+    }
+
+    /** The same for one of the {@linkplain #follow followed} values or {@link #things} that a box holds, which is framed. */
+    public Sketch violation(String box, String thing, String words) {
+        String held = contents.getOrDefault(known(box), "");
+        if (!List.of(held.split("[\\s,=]+")).contains(thing)) throw new IllegalArgumentException(box + " does not hold \"" + thing + "\"");
+        return with(sketch -> sketch.extras = extras.with(new Extras.Callout(box, thing, words, true)));
+    }
+
+    private void labelled(String label) {
+        if (links.stream().anyMatch(link -> link.label.equals(label))) return;
+        throw new IllegalArgumentException("no arrow is labelled \"" + label + "\"; the labels are " + links.stream().map(Link::label).toList());
     }
 
     @Override protected void clearCaches() {
@@ -129,9 +183,10 @@ public final class Sketch extends Copyable<Sketch> implements Shown {
         for (int i = 0; i < links.size(); i++) {
             String arrow = "Arrow n=" + (FIRST + i);
             drawn = drawn.label(arrow, links.get(i).label).note(arrow, links.get(i).sentence);
+            if (data.contains(links.get(i).label)) drawn = drawn.data(arrow);
             if (i == links.size() - 1) drawn = drawn.routine("Turn").until(arrow);
         }
-        view = drawn.diagram();
+        view = drawn.adding(extras).diagram();
         return view;
     }
 

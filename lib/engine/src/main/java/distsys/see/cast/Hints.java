@@ -47,14 +47,20 @@ public record Hints(List<String> followed, Map<String, Icon> icons) {
             throw new IllegalArgumentException("there is no icon \"" + icon + "\"; choose from "
                     + String.join(", ", BODIES.stream().map(Icon::key).toList()));
         }
-        var all = new TreeMap<>(icons);
+        Hints all = this;
         for (String name : names.strip().split("\\s+")) {
             if (!known.contains(name) && !followed.contains(name)) {
                 throw new IllegalArgumentException(
                         "no node is named " + name + "; the nodes are " + known);
             }
-            all.put(name, body);
+            all = all.withIcon(name, body);
         }
+        return all;
+    }
+
+    public Hints withIcon(String name, Icon body) {
+        var all = new TreeMap<>(icons);
+        all.put(name, body);
         return new Hints(followed, all);
     }
 

@@ -3,95 +3,100 @@ package distsys.see.view;
 import static distsys.see.view.Piece.SHEET;
 
 import distsys.see.canvas.Canvas;
+import distsys.see.canvas.Labels;
 import distsys.see.canvas.Labels.Box;
+import distsys.see.canvas.Route;
+import distsys.see.canvas.Route.Point;
+import distsys.see.canvas.Tone;
+import distsys.see.cast.Cast;
+import distsys.see.text.Palette;
 import distsys.trace.TraceDetails.Loss;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Draws the arrows of the architecture diagram. Each has its number, and its label too wherever there is room for it. */
+/** The arrows of the architecture diagram. Each has its number, and its label too wherever there is room for it. Labels are level. */
 final class Arrows {
 
-    private static final int RADIUS = 9, LONGEST_LABEL = 150;
-    private static final double[] PLACES = {0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78, 0.15, 0.85};
+    static final int RADIUS = 11;
+    private static final int LONGEST_LABEL = 190, HEIGHT = 28;
+    private static final double[] PLACES = {0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.19, 0.81, 0.12, 0.88};
 
-    /** A number with its label, which runs from it in the direction {@code degrees}. */
-    private record Tag(int x, int y, int degrees, String label) {
-
-        int width() {
-            return label.isEmpty() ? 0 : SHEET.width("words", label) + 10;
-        }
-
-        /** Squares that cover it. */
-        List<Box> room() {
-            var squares = new ArrayList<Box>();
-            double cos = StrictMath.cos(Math.toRadians(degrees)), sin = StrictMath.sin(Math.toRadians(degrees));
-            for (int along = 0; along <= width(); along += 6) {
-                squares.add(new Box(Curve.round(x + along * cos) - 8, Curve.round(y + along * sin) - 8, 17, 17));
-            }
-            return squares;
-        }
-    }
+    /** A number with its label, which is after it or before it. */
+    private record Tag(Box box, String label, boolean isNumberLast) {}
 
     private final Playback run;
     private final Request request;
-    private final Boxes boxes;
-    private final List<Box> taken;
+    private final Map<Flight, Wire> ways = new LinkedHashMap<>();
+    private final Map<Flight, List<Route>> pieces = new LinkedHashMap<>();
+    private final Map<Flight, Tag> tags = new LinkedHashMap<>();
 
-    Arrows(Playback run, Request request, Boxes boxes) {
+    /** @param labels knows the nodes, and is told of the arrows and their labels */
+    Arrows(Playback run, Request request, Boxes boxes, Labels labels) {
         this.run = run;
         this.request = request;
-        this.boxes = boxes;
-        taken = new ArrayList<>(boxes.boxes.values());
+        boxes.ways.forEach((flight, whole) -> {
+            Wire way = isLost(flight) ? whole.upTo(flight.loss == Loss.DOWN ? 0.93 : 0.82) : whole;
+            ways.put(flight, way);
+            pieces.put(flight, way.pieces());
+            labels.reserve(Box.around(way.at(way.before(isLost(flight) ? 0 : 5)), 6));
+        });
+        for (Flight flight : ways.keySet()) {
+            tags.put(flight, place(flight, labels));
+            labels.take(tags.get(flight).box());
+        }
+        pieces.values().stream().flatMap(List::stream).forEach(piece -> labels.avoid(piece.x1(), piece.y1(), piece.x2(), piece.y2()));
+    }
+
+    /** The room that each arrow's number and label take. */
+    Map<Flight, Box> boxes() {
+        var boxes = new LinkedHashMap<Flight, Box>();
+        tags.forEach((flight, tag) -> boxes.put(flight, tag.box()));
+        return boxes;
     }
 
     void draw(Canvas canvas) {
-        boxes.ways.forEach((flight, way) -> line(canvas, flight, way));
-        boxes.ways.forEach((flight, way) -> {
-            Tag tag = place(flight, way.part(0, reach(flight)));
-            taken.addAll(tag.room());
+        ways.forEach((flight, way) -> line(canvas, flight, way));
+        tags.forEach((flight, tag) -> {
+            Box box = tag.box();
+            int middle = box.y() + box.height() / 2, reach = box.height() / 2;
             if (!tag.label().isEmpty()) {
-                canvas.turn(tag.x(), tag.y(), tag.degrees());
-                canvas.rectangle("pill", -RADIUS, -RADIUS, tag.width() + 2 * RADIUS, 2 * RADIUS, RADIUS);
-                canvas.text("words", RADIUS + 3, 4, tag.label());
-                canvas.close();
+                canvas.rectangle("plate", box.x(), box.y(), box.width(), HEIGHT, HEIGHT / 2);
+                canvas.text("key", box.x() + (tag.isNumberLast() ? 11 : 30), middle + 5, tag.label());
             }
-            number(canvas, request.numberOf(flight), tone(run, flight), tag.x(), tag.y());
+            number(canvas, request.numberOf(flight), tone(run, flight), box.x() + (tag.isNumberLast() ? box.width() - reach : reach), middle);
         });
     }
 
-    static String tone(Playback run, Flight flight) {
-        return flight.isBulk ? Piece.tone(1) : Piece.tone(run.palette.look(flight.word));
+    /** That of the value which it carries, or of the person for whom it is sent; otherwise that of whoever asks. */
+    static Tone tone(Playback run, Flight flight) {
+        Tone own = run.members.cast.tone(flight.send);
+        if (run.members.casting.followed().isEmpty()) return own != Tone.REST ? own : Palette.tone(run.palette.look(flight.word));
+        return run.members.casting.toneIn(flight.label, flight.isBulk && flight.question != null ? tone(run, flight.question) : own);
     }
 
-    static void number(Canvas canvas, int number, String tone, int x, int y) {
-        canvas.open("p", tone, x, y, Map.of());
-        canvas.circle("full", 0, 0, RADIUS + 1);
-        canvas.text("light", 0, 4, Integer.toString(number));
-        canvas.close();
+    static void number(Canvas canvas, int number, Tone tone, int x, int y) {
+        Cast.badge(canvas, tone, null, Integer.toString(number), x, y, RADIUS);
     }
 
     private boolean isLost(Flight flight) {
         return flight.loss != null && request.hasEnded(flight);
     }
 
-    private double reach(Flight flight) {
-        return !isLost(flight) ? 1 : flight.loss == Loss.DOWN ? 0.93 : 0.85;
-    }
-
-    private void line(Canvas canvas, Flight flight, Curve way) {
-        canvas.open("p", tone(run, flight), 0, 0, Map.of());
+    private void line(Canvas canvas, Flight flight, Wire way) {
+        canvas.open("m", tone(run, flight).key(), 0, 0, Map.of());
         if (isLost(flight)) {
-            Curve part = way.part(0, reach(flight));
-            part.draw(canvas, "lost");
-            Piece.cross(canvas, part.x2(), part.y2(), 5);
+            way.draw(canvas, "lost");
+            Cast.cross(canvas, way.to().x(), way.to().y());
         } else {
-            int head = flight.isBulk ? 16 : 10;
-            way.part(0, Math.max(0.5, 1 - (head - 2) / way.span())).draw(canvas, flight.isBulk ? "bulk" : request.hasEnded(flight) ? "way"
-                    : "pending");
-            way.head(canvas, flight.isBulk ? "wide" : "full", head);
+            int length = flight.isBulk ? 19 : 10;
+            Wire shaft = way.upTo(way.before(length - 1));
+            shaft.draw(canvas, flight.isBulk ? "bulk" : request.hasEnded(flight) ? "ln" : "pending");
+            Point back = way.at(way.before(length + 2));
+            int[] head = Route.straight(back.x(), back.y(), way.to().x(), way.to().y()).head(0, length, length - 1);
+            canvas.polygon(flight.isBulk ? "solid" : run.members.isReply(flight) ? "reply" : "hd", head);
         }
-        taken.add(new Box(way.x(reach(flight)) - 6, way.y(reach(flight)) - 6, 12, 12));
         canvas.close();
     }
 
@@ -101,27 +106,36 @@ final class Arrows {
         return flight.label.equals(flight.send.payload()) ? "value " + flight.label : Narrator.quoted(flight.label);
     }
 
-    /** A label lies along its arrow, unless that is steep. */
-    private Tag place(Flight flight, Curve way) {
+    /** The longest label that covers no other arrow; then one that covers at most one; then the number alone. */
+    private Tag place(Flight flight, Labels labels) {
         String words = label(flight), late = words + " (overtaken)";
-        boolean saysLate = request.overtaker(flight) != null && SHEET.width("words", late) <= LONGEST_LABEL;
-        for (String label : List.of(saysLate ? late : SHEET.fit("words", words, LONGEST_LABEL), SHEET.fit("words", words, 84), "")) {
-            for (double place : PLACES) {
-                int degrees = Math.floorMod(way.degrees(place) + 90, 180) - 90, half = new Tag(0, 0, 0, label).width() / 2;
-                boolean isSteep = Math.abs(degrees) > 55;
-                if (!label.isEmpty() && !boxes.isWide) continue;
-                double back = isSteep ? 0 : half, angle = Math.toRadians(degrees);
-                var tag = new Tag(way.x(place) - Curve.round(back * StrictMath.cos(angle)),
-                        way.y(place) - Curve.round(back * StrictMath.sin(angle)), isSteep ? 0 : degrees, label);
-                List<Box> room = tag.room();
-                boolean hidesOthers = isSteep && !label.isEmpty() && boxes.ways.entrySet().stream()
-                        .anyMatch(other -> other.getKey() != flight && other.getValue().hits(room));
-                if (!hidesOthers && tag.x() + tag.width() < boxes.left + boxes.width + 6 - RADIUS
-                        && room.stream().noneMatch(square -> taken.stream().anyMatch(square::overlaps))) {
-                    return tag;
-                }
+        boolean saysLate = request.overtaker(flight) != null && SHEET.width("key", late) <= LONGEST_LABEL;
+        for (String label : List.of(saysLate ? late : SHEET.fit("key", words, LONGEST_LABEL), SHEET.fit("key", words, 84), "")) {
+            List<Tag> free = candidates(ways.get(flight), label).stream().filter(tag -> labels.free(tag.box())).toList();
+            for (int allowed = 0; allowed <= (label.isEmpty() ? ways.size() : 1); allowed++) {
+                for (Tag tag : free) if (covered(flight, tag.box()) <= allowed) return tag;
             }
         }
-        return new Tag(way.x(0.5), way.y(0.5), 0, "");
+        return candidates(ways.get(flight), "").getFirst();
+    }
+
+    private long covered(Flight own, Box box) {
+        return pieces.entrySet().stream()
+                .filter(other -> other.getKey() != own && other.getValue().stream().anyMatch(piece -> piece.crosses(box))).count();
+    }
+
+    /** On a steep arrow it is the number that lies on the line. */
+    private static List<Tag> candidates(Wire way, String label) {
+        var tags = new ArrayList<Tag>();
+        int height = label.isEmpty() ? 2 * RADIUS + 2 : HEIGHT, width = label.isEmpty() ? height : SHEET.width("key", label) + 41;
+        boolean isSteep = Math.abs(way.to().y() - way.from().y()) > 2 * Math.abs(way.to().x() - way.from().x());
+        for (double place : PLACES) {
+            Point p = way.at(place);
+            int top = p.y() - height / 2;
+            if (!isSteep) tags.add(new Tag(new Box(p.x() - width / 2, top, width, height), label, false));
+            tags.add(new Tag(new Box(p.x() - height / 2, top, width, height), label, false));
+            tags.add(new Tag(new Box(p.x() + height / 2 - width, top, width, height), label, true));
+        }
+        return tags;
     }
 }

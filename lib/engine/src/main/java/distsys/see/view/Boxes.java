@@ -2,7 +2,9 @@ package distsys.see.view;
 
 import distsys.model.NodeId;
 import distsys.see.canvas.Labels.Box;
+import distsys.see.canvas.Route.Point;
 import distsys.see.html.Sizes;
+import distsys.see.view.Piece.Align;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -11,86 +13,153 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Places the boxes of the architecture diagram in tiers, and the ends of the arrows on their sides. Tiers are columns in a wide diagram,
- * where a box grows until its arrows have room for their labels. In a narrow one they are rows of boxes without cards.
+ * Places the nodes of the architecture diagram in tiers, and the ends of the arrows around them. In a wide diagram tiers are columns. In
+ * a narrow one they are rows, whose nodes have only their names and states.
  */
 final class Boxes {
 
-    /** The height of the band with a node's name. */
-    static final int BAND = 24;
     /** The least width, in pixels, at which tiers can be columns. A notebook beside JupyterLab's sidebar on a laptop gets this one. */
     static final int LEAST_WIDE = 800;
-    private static final int PORT = 25, GAP = 16, ARROW_GAP = 78, ROW_GAP = 112, COMPACT = 44;
-    private static final int[] BENDS = {0, 20, -20, 45, -45, 70, -70, 100, -100, 135, -135, 175, -175};
 
-    /** A side of a box: toward the previous or next tier, or toward its neighbours in its own. */
+    private static final int RADIUS = 40, SMALL_RADIUS = 27, BESIDE = 14, GAP = 26, PANEL = 16, PANEL_HEAD = 30;
+    /** How far apart arrows between the same two nodes are: with labels on them, and with numbers. */
+    private static final int LABELS_APART = 33, NUMBERS_APART = 25;
+    private static final int[] BENDS = {0, 30, -30, 60, -60, 95, -95, 135, -135, 175, -175};
+
+    /** A side of a node: toward the previous or next tier, or toward its neighbours in its own. */
     private enum Side { BACK, FORTH, BEFORE, AFTER }
 
-    final List<List<NodeId>> tiers;
-    final Map<NodeId, Box> boxes = new LinkedHashMap<>();
-    final Map<NodeId, Card> cards = new HashMap<>();
-    final Map<Flight, Curve> ways = new LinkedHashMap<>();
-    final boolean isWide;
+    /** A node's middle, and its card with the room that it takes. */
+    record Seat(int x, int y, int radius, Card card, Box words) {
+        Box disc() {
+            return Box.around(new Point(x, y), radius);
+        }
 
-    private final List<Flight> arrows;
-    private final Map<NodeId, Integer> tierOf = new HashMap<>();
+        Box whole() {
+            return Seating.around(List.of(disc(), words));
+        }
+    }
+
+    /** The ground that three or more equals share, headed by what they are. */
+    record Panel(String role, Box box) {}
+
+    final List<List<NodeId>> tiers;
+    final Map<NodeId, Seat> seats = new LinkedHashMap<>();
+    final List<Panel> panels = new ArrayList<>();
+    final Map<Flight, Wire> ways = new LinkedHashMap<>();
+    final boolean isWide;
     final int left, width;
 
-    /** @param faces what the boxes show, for each node that gets one */
+    private final Playback run;
+    private final Map<NodeId, Face> faces;
+    private final List<Flight> arrows;
+    private final Map<NodeId, Integer> tierOf = new HashMap<>();
+
+    /** @param faces what the nodes show, for each that is drawn */
     Boxes(Playback run, Request request, Map<NodeId, Face> faces, int fullWidth) {
+        this.run = run;
+        this.faces = faces;
         isWide = fullWidth >= LEAST_WIDE;
-        left = Sizes.LEFT + 8;
-        width = fullWidth - 16;
+        left = Sizes.LEFT + 4;
+        width = fullWidth - 8;
         arrows = request.arrows(faces.keySet());
         tiers = Tiers.of(run.members, List.copyOf(faces.keySet()), arrows);
         for (int i = 0; i < tiers.size(); i++) for (NodeId node : tiers.get(i)) tierOf.put(node, i);
-        int inColumn = (tiers.size() < Tiers.MOST ? 196 : 138) * fullWidth / Sizes.WIDE;
-        int boxWidth = isWide ? Math.min(inColumn, width / tiers.size()) : width / (fullWidth / 170) - 6;
-        faces.forEach((node, face) -> {
-            boolean hasHead = !(Card.word(run, node, face) + face.badge()).isEmpty();
-            cards.put(node, new Card(run, node, Card.Needs.of(List.of(face)), boxWidth, hasHead));
-        });
-        if (isWide) inColumns(boxWidth, run.members.regions().isEmpty() ? GAP : GAP + 24);
-        else inRows();
+        if (isWide) inColumns(); else inRows();
         for (Flight arrow : arrows) ways.put(arrow, way(arrow));
     }
 
-    private void inColumns(int boxWidth, int gap) {
-        var heights = new HashMap<NodeId, Integer>();
-        var above = new HashMap<NodeId, Integer>();
-        var totals = new ArrayList<Integer>();
-        for (List<NodeId> tier : tiers) {
-            for (NodeId node : tier) {
-                int ports = Math.max(ends(node, Side.BACK).size(), ends(node, Side.FORTH).size());
-                heights.put(node, Math.max(BAND + Math.max(12, cards.get(node).height), ports * PORT + 8));
-                above.put(node, node == tier.getFirst() ? 0 : ends(node, Side.BEFORE).isEmpty() ? gap : ARROW_GAP);
-            }
-            totals.add(tier.stream().mapToInt(node -> heights.get(node) + above.get(node)).sum());
-        }
-        int tallest = totals.stream().max(Integer::compare).orElseThrow(), inset = tiers.size() == 2 ? 70 : 0;
+    private Card card(NodeId node, Face face, String role, int most, Align align) {
+        Card.Needs needs = Card.Needs.of(run.members, List.of(face));
+        return new Card(run, node, needs, role, needs.width(node.name(), role, 20, most), align);
+    }
+
+    private boolean talks(List<NodeId> tier) {
+        return tier.stream().anyMatch(node -> !ends(node, Side.BEFORE).isEmpty());
+    }
+
+    private boolean isPanel(int index) {
+        List<NodeId> tier = tiers.get(index);
+        return index == tiers.size() - 1 && index > 0 && tier.size() >= 3 && !talks(tier) && run.members.regions().isEmpty()
+                && tier.stream().map(node -> run.members.kind(node) + run.members.role(node)).distinct().count() == 1;
+    }
+
+    /** The outer tiers have their cards outside, unless that takes the room of arrows for nothing. Other cards are below their nodes. */
+    private Align align(int index) {
+        boolean isOuter = index == 0 || index == tiers.size() - 1, isCrowded = tiers.get(index).size() > 1;
+        if (!isOuter || !isCrowded && tiers.size() > 2 || tiers.size() > 3 && !isPanel(index)) return Align.MIDDLE;
+        return index == 0 && tiers.size() > 1 ? Align.RIGHT : Align.LEFT;
+    }
+
+    private void inColumns() {
+        var columns = new ArrayList<Map<NodeId, Seat>>();
+        for (int i = 0; i < tiers.size(); i++) columns.add(column(i));
+        List<Box> extents = columns.stream().map(column -> Seating.around(column.values().stream().map(Seat::whole).toList())).toList();
+        Box first = extents.getFirst(), last = extents.getLast();
+        int tallest = extents.stream().mapToInt(Box::height).max().orElseThrow(), edge = isPanel(tiers.size() - 1) ? PANEL : 4;
+        int from = left + 4 - first.x(), to = left + width - edge - last.x() - last.width();
+        // Two tiers need not be as far apart as the picture is wide.
+        int inset = tiers.size() == 1 ? (to - from) / 2 : Math.max(0, (to - from - 460 * (tiers.size() - 1)) / 2);
         for (int i = 0; i < tiers.size(); i++) {
-            int x = left + (tiers.size() == 1 ? (width - boxWidth) / 2 : inset + i * (width - 2 * inset - boxWidth) / (tiers.size() - 1));
-            int spare = (tallest - totals.get(i)) / tiers.get(i).size(), y = spare / 2;
-            for (NodeId node : tiers.get(i)) {
-                y += above.get(node);
-                boxes.put(node, new Box(x, y, boxWidth, heights.get(node)));
-                y += heights.get(node) + spare;
+            int x = from + inset + (tiers.size() == 1 ? 0 : i * (to - from - 2 * inset) / (tiers.size() - 1)), count = tiers.get(i).size();
+            int spare = count == 1 ? 0 : Math.min(90, (tallest - extents.get(i).height()) / (count - 1));
+            int y = -(columns.get(i).get(tiers.get(i).getLast()).y() + spare * (count - 1)) / 2;
+            for (var entry : columns.get(i).entrySet()) {
+                Seat seat = entry.getValue();
+                Box words = new Box(x + seat.words().x(), y + seat.words().y(), seat.words().width(), seat.words().height());
+                seats.put(entry.getKey(), new Seat(x, y + seat.y(), seat.radius(), seat.card(), words));
+                y += spare;
             }
+            if (isPanel(i)) addPanel(tiers.get(i));
         }
     }
 
+    /** With its first node at the origin. */
+    private Map<NodeId, Seat> column(int index) {
+        var column = new LinkedHashMap<NodeId, Seat>();
+        Align align = align(index);
+        boolean isPanel = isPanel(index);
+        int radius = isPanel ? SMALL_RADIUS + 3 : tiers.get(index).size() > 3 ? 32 : RADIUS, bottom = 0;
+        int most = align == Align.MIDDLE ? Math.min(210, width / tiers.size() - 10) : tiers.size() <= 2 ? 230 : 180;
+        for (NodeId node : tiers.get(index)) {
+            Card card = card(node, faces.get(node), isPanel ? "" : run.members.ownRole(node), most, align);
+            int between = ends(node, Side.BEFORE).size(), above = align == Align.MIDDLE ? radius : Math.max(radius, card.height / 2);
+            int gap = between > 0 ? 60 + 30 * between : isPanel ? 12 : GAP + (run.members.regions().isEmpty() ? 0 : 28);
+            int y = column.isEmpty() ? 0 : bottom + gap + (run.members.extras.partitions().isEmpty() ? 0 : 36) + above;
+            Box words = switch (align) {
+                case LEFT -> new Box(radius + BESIDE, y - card.height / 2, card.width, card.height);
+                case RIGHT -> new Box(-radius - BESIDE - card.width, y - card.height / 2, card.width, card.height);
+                case MIDDLE -> new Box(-card.width / 2, y + radius + 8, card.width, card.height);
+            };
+            column.put(node, new Seat(0, y, radius, card, words));
+            bottom = Math.max(y + radius, words.y() + words.height());
+        }
+        return column;
+    }
+
+    private void addPanel(List<NodeId> tier) {
+        String role = run.members.ownRole(tier.getFirst());
+        Box box = Seating.around(tier.stream().map(node -> seats.get(node).whole()).toList()).grown(PANEL - 4, PANEL - 2);
+        int head = role.isEmpty() ? 0 : PANEL_HEAD - 6, wide = Math.max(box.width(), Piece.SHEET.width("sub", role) + 2 * PANEL);
+        panels.add(new Panel(role, new Box(Math.min(box.x(), left + width - wide), box.y() - head, wide, box.height() + head)));
+    }
+
+    /** The first row has its words above it, so that they are out of the arrows' way. */
     private void inRows() {
         int y = 0;
         for (List<NodeId> tier : tiers) {
-            int height = Math.max(COMPACT, 6 + 21 * tier.stream().mapToInt(node -> ends(node, Side.BEFORE).size()).max().orElse(0));
-            boolean talks = tier.stream().anyMatch(node -> !ends(node, Side.BEFORE).isEmpty());
-            int gap = talks ? Math.min(56, width / tier.size() / 2) : 6, pitch = (width + gap) / tier.size();
+            int pitch = width / tier.size(), radius = Math.min(SMALL_RADIUS, pitch / 2 - (talks(tier) ? 18 : 3)), bottom = y;
             for (int k = 0; k < tier.size(); k++) {
-                int ports = Math.max(ends(tier.get(k), Side.BACK).size(), ends(tier.get(k), Side.FORTH).size());
-                int boxWidth = Math.min(pitch - gap, Math.max(130, ports * PORT + 8));
-                boxes.put(tier.get(k), new Box(left + k * pitch + (pitch - gap - boxWidth) / 2, y, boxWidth, height));
+                NodeId node = tier.get(k);
+                Face face = faces.get(node);
+                Card card = card(node, new Face(face.status(), face.word(), "", List.of(), null), run.members.ownRole(node), pitch - 4,
+                        Align.MIDDLE);
+                int x = left + k * pitch + pitch / 2;
+                int top = tier == tiers.getFirst() && tiers.size() > 1 ? y - radius - 14 - card.height : y + radius + 4;
+                seats.put(node, new Seat(x, y, Math.max(8, radius), card, new Box(x - card.width / 2, top, card.width, card.height)));
+                bottom = Math.max(bottom, Math.max(y + radius, top + card.height));
             }
-            y += height + ROW_GAP;
+            y = bottom + 120 + SMALL_RADIUS;
         }
     }
 
@@ -103,40 +172,60 @@ final class Boxes {
         int tier = tierOf.get(node), across = tierOf.get(other) - tier;
         if (across != 0) return across < 0 ? Side.BACK : Side.FORTH;
         int along = tiers.get(tier).indexOf(other) - tiers.get(tier).indexOf(node);
-        return along == -1 ? Side.BEFORE : along == 1 ? Side.AFTER : tier == 0 ? Side.FORTH : Side.BACK;
+        return along == -1 ? Side.BEFORE : along == 1 ? Side.AFTER : tier == 0 && tiers.size() > 1 ? Side.FORTH : Side.BACK;
     }
 
-    /** The arrows that end on one side of a box, in the order of their numbers. */
+    /** The arrows that end on one side of a node, in the order of their numbers. */
     private List<Flight> ends(NodeId node, Side side) {
         return arrows.stream().filter(arrow -> (arrow.from().equals(node) || arrow.to().equals(node))
                 && side(node, other(arrow, node)) == side)
                 .toList();
     }
 
-    /** Ends are in the order of the boxes that they lead to, so that the arrows of one box do not cross. */
-    private int[] port(Flight arrow, NodeId node) {
-        Side side = side(node, other(arrow, node));
-        List<Flight> ends = ends(node, side).stream().sorted(Comparator.comparingInt(end -> {
-            Box far = boxes.get(other(end, node));
-            return isWide ? 2 * far.y() + far.height() : 2 * far.x() + far.width();
-        })).toList();
-        Box box = boxes.get(node).grown(3, 3);
-        boolean isUpright = isWide == (side == Side.BACK || side == Side.FORTH), isFar = side == Side.FORTH || side == Side.AFTER;
-        int length = isUpright ? box.height() : box.width();
-        int pitch = Math.min(isWide && !isUpright ? 90 : PORT + 9, (length - 10) / ends.size());
-        int along = length / 2 + (2 * ends.indexOf(arrow) + 1 - ends.size()) * pitch / 2;
-        return isUpright ? new int[] {box.x() + (isFar ? box.width() : 0), box.y() + along}
-                : new int[] {box.x() + along, box.y() + (isFar ? box.height() : 0)};
+    /** Whether an arrow on this side leaves up or down. */
+    private boolean isUpright(Side side) {
+        return isWide != (side == Side.BACK || side == Side.FORTH);
     }
 
-    private Curve way(Flight arrow) {
-        int[] from = port(arrow, arrow.from()), to = port(arrow, arrow.to());
-        List<Box> obstacles = boxes.keySet().stream().map(node -> node.equals(arrow.from()) || node.equals(arrow.to()) ? boxes.get(node)
-                : boxes.get(node).grown(12, 12)).toList();
+    /** From the middle of its side. Ends are in the order of the nodes that they lead to, so that the arrows of one node do not cross. */
+    private int offset(Flight arrow, NodeId node) {
+        Side side = side(node, other(arrow, node));
+        List<Flight> ends = ends(node, side).stream().sorted(Comparator.comparingInt(end -> {
+            Seat far = seats.get(other(end, node));
+            return isWide ? far.y() : far.x();
+        })).toList();
+        int pitch = Math.min(isWide ? LABELS_APART + 3 : NUMBERS_APART, seats.get(node).radius() * 17 / 10 / Math.max(1, ends.size() - 1));
+        return (2 * ends.indexOf(arrow) + 1 - ends.size()) * pitch / 2;
+    }
+
+    /** On the rim of the disc, or beyond the words or the crown if those are on that side. */
+    private Point port(Flight arrow, NodeId node) {
+        Side side = side(node, other(arrow, node));
+        Seat seat = seats.get(node);
+        int offset = offset(arrow, node), sign = side == Side.FORTH || side == Side.AFTER ? 1 : -1, rim = seat.radius() + 7;
+        int out = sign * (int) Math.sqrt(rim * rim - Math.min(rim * rim, offset * offset));
+        if (!isUpright(side)) return new Point(seat.x() + out, seat.y() + offset);
+        Box words = seat.words();
+        if (sign > 0 && words.y() >= seat.y() + seat.radius()) return new Point(seat.x() + offset, words.y() + words.height() + 5);
+        boolean meetsCrown = sign < 0 && Math.abs(offset) < 18 && Card.disc(run, node, faces.get(node), 0).isCrowned();
+        return new Point(seat.x() + offset, seat.y() + out - (meetsCrown ? seat.radius() / 3 : 0));
+    }
+
+    private Wire way(Flight arrow) {
+        NodeId a = arrow.from(), b = arrow.to();
+        Side side = side(a, b);
+        List<Flight> alike = ends(a, side).stream().filter(end -> other(end, a).equals(b)).toList();
+        // Where the ends are closer together than labels can be, the arrows part in between.
+        int wanted = (2 * alike.indexOf(arrow) + 1 - alike.size()) * (isWide ? LABELS_APART : NUMBERS_APART) / 2;
+        int centre = alike.stream().mapToInt(end -> offset(end, a) + offset(end, b)).sum() / alike.size();
+        int lacking = wanted - (offset(arrow, a) + offset(arrow, b) - centre) / 2, bulge = lacking * wanted > 0 ? lacking : 0;
+        int outwards = side != side(b, a) ? 0 : (side == Side.FORTH ? 1 : -1) * (90 + Math.abs(wanted) * 2);
+        List<Box> obstacles = seats.entrySet().stream().filter(seat -> !seat.getKey().equals(a) && !seat.getKey().equals(b))
+                .map(seat -> seat.getValue().whole().grown(12, 16)).toList();
         for (int bend : BENDS) {
-            Curve way = Curve.bent(from[0], from[1], to[0], to[1], bend);
-            if (!way.hits(obstacles) && way.x(0.5) >= left && way.x(0.5) <= left + width) return way;
+            Wire way = Wire.between(port(arrow, a), port(arrow, b), isUpright(side), bulge + bend, outwards);
+            if (!way.hits(obstacles) && way.at(0.5).x() >= left + 12 && way.at(0.5).x() <= left + width - 12) return way;
         }
-        return Curve.bent(from[0], from[1], to[0], to[1], 0);
+        return Wire.between(port(arrow, a), port(arrow, b), isUpright(side), bulge, outwards);
     }
 }

@@ -1,6 +1,5 @@
 package distsys.see.view;
 
-import distsys.see.canvas.Canvas;
 import distsys.see.canvas.Labels.Box;
 import java.util.Collection;
 import java.util.function.Predicate;
@@ -29,11 +28,6 @@ record Curve(int x1, int y1, int cx, int cy, int x2, int y2) {
         return round((1 - t) * (1 - t) * y1 + 2 * t * (1 - t) * cy + t * t * y2);
     }
 
-    /** The direction, clockwise from the right. */
-    int degrees(double t) {
-        return round(Math.toDegrees(StrictMath.atan2((1 - t) * (cy - y1) + t * (y2 - cy), (1 - t) * (cx - x1) + t * (x2 - cx))));
-    }
-
     /** The distance between its ends. */
     double span() {
         return Math.max(1, StrictMath.hypot(x2 - x1, y2 - y1));
@@ -56,16 +50,5 @@ record Curve(int x1, int y1, int cx, int cy, int x2, int y2) {
 
     boolean hits(Collection<Box> boxes) {
         return first(pixel -> boxes.stream().anyMatch(pixel::overlaps)) < 1;
-    }
-
-    void draw(Canvas canvas, String look) {
-        canvas.curve(look, x1, y1, cx, cy, x2, y2);
-    }
-
-    /** Draws an arrowhead of this length at its end. */
-    void head(Canvas canvas, String look, int length) {
-        canvas.turn(x2, y2, degrees(1));
-        canvas.polygon(look, 1, 0, -length, -length / 2, -length, length / 2);
-        canvas.close();
     }
 }

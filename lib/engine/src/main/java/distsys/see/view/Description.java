@@ -11,12 +11,18 @@ import java.util.function.Predicate;
  * @param title    the finding
  * @param subtitle what was run
  */
-public record Description(String title, String subtitle, Cards cards, Messages messages, Places places, Focus focus, List<Mark> marks) {
+public record Description(String title, String subtitle, Cards cards, Messages messages, Places places, Focus focus, List<Mark> marks,
+                          Extras extras) {
 
     /** Leaves everything to the guess. */
     public static final Description NONE = new Description(null, null, new Cards(null, null, null, null),
             new Messages(List.of(), List.of(), List.of(), List.of(), null), new Places(List.of(), Map.of(), List.of(), Map.of()),
-            new Focus(0, Long.MAX_VALUE, null, 1, null, null, false), List.of());
+            new Focus(0, Long.MAX_VALUE, null, 1, null, null, false), List.of(), Extras.NONE);
+
+    /** A description that gives no hints about the cast. */
+    public Description(String title, String subtitle, Cards cards, Messages messages, Places places, Focus focus, List<Mark> marks) {
+        this(title, subtitle, cards, messages, places, focus, marks, Extras.NONE);
+    }
 
     /** What a node's card shows. */
     public record Cards(Template colour, Template badge, LogStrip log, List<Row> rows) {}
@@ -65,6 +71,6 @@ public record Description(String title, String subtitle, Cards cards, Messages m
 
     /** The same for another run, of which this one's findings may be false. */
     public Description headed(String otherTitle, String otherSubtitle, List<Mark> otherMarks) {
-        return new Description(otherTitle, otherSubtitle, cards, messages, places, focus, otherMarks);
+        return new Description(otherTitle, otherSubtitle, cards, messages, places, focus, otherMarks, extras);
     }
 }

@@ -1,5 +1,7 @@
 package distsys.see.view;
 
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -54,6 +56,18 @@ record Face(Status status, String word, String badge, List<Line> rows, Entries l
      * @param term -1 if it has none
      */
     record Cell(String text, long term, boolean isCommitted) {}
+
+    /** A sentence for each sign on these faces that has no words of its own. */
+    static List<String> explanations(Collection<Face> faces) {
+        var sentences = new ArrayList<String>();
+        if (faces.stream().filter(face -> face.log != null).flatMap(face -> face.log.last().stream()).anyMatch(cell -> !cell.isCommitted())) {
+            sentences.add("A dashed entry is not known to be committed.");
+        }
+        if (faces.stream().flatMap(face -> face.rows.stream()).anyMatch(Line::isUnsynced)) {
+            sentences.add("A dashed value is not synced to disk.");
+        }
+        return sentences;
+    }
 
     /** Whether it shows nothing besides its state. */
     boolean isBlank() {

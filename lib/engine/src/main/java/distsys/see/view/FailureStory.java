@@ -77,7 +77,7 @@ final class FailureStory {
             String link = filmed.stream().filter(one -> step.event.equals(one.event)).findFirst()
                     .map(one -> " data-step=\"" + one.index + (entry.effects().isOfAnswer ? "\" data-yours" : "\"")).orElse("");
             out.append("<li" + link + ">").append(span("float:right;margin-left:8px;" + MUTED, entry.time()))
-                    .append(span(step.isFault() || step.kind() == Kind.DROP ? RED : "", entry.sentence()))
+                    .append(span(step.isFault() || step.kind() == Kind.DROP ? "color:" + Tone.FAULT.strong() : "", entry.sentence()))
                     .append(span("display:block;font-weight:600", entry.remark())).append(span("display:block;" + MUTED, entry.detail()))
                     .append("</li>");
         }

@@ -3,11 +3,13 @@ package distsys.see.view;
 import static distsys.see.text.Json.columns;
 
 import distsys.model.NodeId;
-import distsys.see.canvas.Canvas;
-import distsys.see.canvas.Legend;
+import distsys.see.canvas.Icon;
 import distsys.see.canvas.SvgCanvas;
+import distsys.see.canvas.Tone;
 import distsys.see.text.Json;
 import distsys.see.text.Json.Index;
+import distsys.see.text.Palette;
+import distsys.see.text.Words;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import java.util.ArrayList;
@@ -17,9 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The animation as JSON for {@code live/film.js}, which names the columns of each list. All that is drawn is SVG from here. Steps and
@@ -27,10 +29,8 @@ import java.util.function.Predicate;
  */
 final class Film {
 
-    /** The width of the track in its own units. */
-    private static final int TRACK = 1000, LANE = 6;
-
-    private static final Set<Kind> FAULTS = Set.of(Kind.CRASH, Kind.CUT, Kind.PAUSE, Kind.FAULT, Kind.FAIL);
+    /** The track has no room for more. */
+    private static final int MOST_MOMENTS = 60;
 
     private final Playback run;
     private final Map<NodeId, Map<Long, TreeSet<Integer>>> written = new HashMap<>();
@@ -43,12 +43,12 @@ final class Film {
     private final Index<List<NodeId>> links = new Index<>();
     private final Index<List<String>> partitions = new Index<>();
     private final Index<List<?>> histories = new Index<>();
-    private final int length;
+    /** One for all pieces, which collects their icons. */
+    private final SvgCanvas canvas = new SvgCanvas(Piece.SHEET).keepingWidths();
 
     private Film(Playback run) {
         this.run = run;
         nodes = run.members.all;
-        length = run.steps.getLast().at + Narrator.SETTLE;
         for (NodeId node : nodes) {
             numbers.put(node, numbers.size());
             changes.put(node, new ArrayList<>());
@@ -77,10 +77,14 @@ final class Film {
         film.put("links", links.map(link -> link.stream().map(numbers::get).toList()));
         film.put("stages", List.of(stage(wide), stage(run.stages().getLast())));
         film.put("histories", histories.map(history -> history));
-        film.put("pills", pills.map(pill -> List.of(pill.svg(), pill.width(), pill.tone())));
+        film.put("pills", pills.map(pill -> List.of(pill.svg(canvas), pill.width(), pill.tone().key(), pill.isReply() ? 1 : 0)));
         film.put("texts", texts.map(text -> text));
-        film.put("track", drawn(this::track));
-        film.put("lanes", Math.max(1, lanes().size()) * LANE);
+        film.put("icons", canvas.definitions());
+        film.put("moments", moments());
+        film.put("colours", run.members.casting.colours());
+        var notice = new ArrayList<>(wide.hasDots() ? List.of() : Face.explanations(faces));
+        if (!wide.hasDots() && !run.timers.isEmpty()) notice.addFirst("A ring runs out when its node’s next timer fires.");
+        film.put("notice", String.join(" ", notice));
         film.put("settle", Narrator.SETTLE);
         film.put("opening", opening().index);
         film.put("isTimed", run.trace.isExplored() ? 0 : 1);
@@ -126,12 +130,12 @@ final class Film {
         var counts = new HashMap<List<Object>, Integer>();
         int start = 0;
         for (Flight flight : run.flights) {
-            String tone = Piece.tone(run.palette.look(flight.word));
+            Tone tone = Arrows.tone(run, flight);
             Integer before = counts.put(List.of(flight.from(), flight.to(), flight.send.type()), flight.nth);
-            boolean isReply = flight.question != null, isSmall = hasDots || !flight.matters();
+            boolean isReply = run.members.isReply(flight), isSmall = hasDots || !flight.matters();
             all.add(List.of(flight.start.index - start, flight.end == null ? 0 : flight.end.index - flight.start.index,
-                    links.of(List.of(flight.from(), flight.to())), pills.of(new Piece.Pill(isSmall ? "" : flight.label, tone, isReply)),
-                    pills.of(new Piece.Pill("", tone, isReply)), texts.of(flight.label), texts.of(flight.send.type()),
+                    links.of(List.of(flight.from(), flight.to())), pills.of(new Piece.Pill(isSmall ? "" : flight.label, tone, isReply, isSmall)),
+                    pills.of(new Piece.Pill("", tone, isReply, isSmall)), texts.of(flight.label), texts.of(flight.send.type()),
                     flight.nth - (before == null ? 0 : before), (flight.loss != null ? 1 : 0) + (flight.isBulk ? 2 : 0)));
             start = flight.start.index;
         }
@@ -196,8 +200,7 @@ final class Film {
         for (NodeId node : nodes) {
             Stage.Seat seat = stage.seats().get(node);
             var slots = new ArrayList<Object>();
-            slots.add(List.of(seat.x(), seat.y(), history(node, face -> pieces.of(new Piece.Disc(stage.hasDots() ? "" : node.name(),
-                    Card.discTone(run, node, face), stage.radius(), run.members.isClient(node), face.status() == Face.Status.CRASHED)))));
+            slots.add(List.of(seat.x(), seat.y(), history(node, face -> pieces.of(Card.disc(run, node, face, stage.radius())))));
             for (Card.Slot slot : seat.card() == null ? List.<Card.Slot>of() : seat.card().slots) {
                 slots.add(List.of(seat.cardX() + slot.x(), seat.cardY() + slot.y(),
                         history(node, face -> pieces.of(slot.piece().apply(face)), slot.piece())));
@@ -206,16 +209,13 @@ final class Film {
         }
         var parts = new LinkedHashMap<String, Object>();
         parts.put("size", List.of(stage.width(), stage.height(), stage.radius()));
-        parts.put("ground", drawn(canvas -> stage.regions().forEach(region -> region.draw(canvas))));
-        parts.put("frames", drawn(stage::draw));
+        parts.put("ground", drawn(() -> stage.regions().forEach(region -> region.draw(canvas))));
+        parts.put("frames", drawn(() -> stage.draw(canvas)));
         parts.put("seats", seats);
-        parts.put("pieces", pieces.map(piece -> List.of(piece.svg(), piece.words())));
-        parts.put("walls", partitions.map(all -> drawn(canvas -> all.forEach(partition -> Walls.draw(canvas, stage, partition)))));
+        parts.put("pieces", pieces.map(piece -> List.of(piece.svg(canvas), piece.words())));
+        parts.put("walls", partitions.map(all -> drawn(() -> Stream.concat(all.stream(), run.members.extras.partitions().stream())
+                .flatMap(partition -> Walls.edges(stage, partition).stream()).forEach(edge -> Walls.draw(canvas, edge)))));
         ways(stage, parts);
-        var canvas = new SvgCanvas(Piece.SHEET).keepingWidths();
-        var legend = new Legend(canvas, 2, stage.width(), 11);
-        Signs.ofFilm(canvas, legend, run, faces, stage.hasDots());
-        parts.put("legend", List.of(canvas.shapes(), Math.max(1, legend.bottom())));
         return parts;
     }
 
@@ -237,46 +237,32 @@ final class Film {
         }).toList());
     }
 
-    private List<NodeId> lanes() {
-        return run.members.servers().size() > Seating.MOST_CARDS ? List.of() : run.members.servers();
-    }
-
-    /** The states of all servers through the whole playback, and a mark at each fault. */
-    private void track(Canvas canvas) {
-        int y = 0;
-        for (NodeId node : lanes()) {
-            String tone = Card.tone(run, run.first.get(node));
-            int from = 0;
-            for (Step step : changes.get(node)) {
-                String next = Card.tone(run, step.after);
-                if (next.equals(tone)) continue;
-                bar(canvas, tone, from, onTrack(step), y, LANE - 1);
-                from = onTrack(step);
-                tone = next;
-            }
-            bar(canvas, tone, from, TRACK, y, LANE - 1);
-            y += LANE;
+    /** The violation first, and then marks, faults and new leaders in their order: the step, words, tone and icon of each. */
+    private List<List<?>> moments() {
+        var all = new ArrayList<List<?>>();
+        for (Step step : run.steps) {
+            String name = step.node() == null ? "" : step.node().name();
+            boolean isElected = step.after != null && step.kind() != Kind.START && Palette.isLeader(step.after.word())
+                    && !step.after.status().isDown() && (step.before == null || !Palette.isLeader(step.before.word()));
+            if (step == run.violation()) all.addFirst(moment(step, "violation", Tone.HARM, Icon.WARNING));
+            else if (all.size() >= MOST_MOMENTS) continue;
+            else if (step.mark != null) all.add(moment(step, Piece.SHEET.wrap("axis", step.mark.label(), 190, 1), Tone.INK, null));
+            else if (step.kind() == Kind.CRASH) all.add(moment(step, name + " crashes", Tone.FAULT, Icon.CRASH));
+            else if (step.kind() == Kind.PAUSE) all.add(moment(step, name + " pauses", Tone.FAULT, Icon.PAUSE));
+            else if (step.kind() == Kind.CUT) all.add(moment(step, "partition", Tone.FAULT, Icon.PARTITION));
+            else if (step.kind() == Kind.HEAL) all.add(moment(step, "heals", Tone.FAULT, Icon.HEAL));
+            else if (step.kind() == Kind.FAULT) all.add(moment(step, Words.fault(step.event.type()), Tone.FAULT, null));
+            else if (isElected) all.add(moment(step, name + " leads", Tone.LEAD, Icon.CROWN));
         }
-        if (y == 0) bar(canvas, "", 0, TRACK, 0, LANE);
-        int height = Math.max(y, LANE);
-        run.steps.stream().filter(step -> FAULTS.contains(step.kind()) || step.mark != null)
-                .map(this::onTrack).distinct().forEach(x -> bar(canvas, "bad", x - 2, x + 2, 0, height));
+        return all;
     }
 
-    private int onTrack(Step step) {
-        return (int) ((long) step.at * TRACK / length);
+    private static List<?> moment(Step step, String words, Tone tone, Icon icon) {
+        return List.of(step.index, words, tone.key(), icon == null ? "" : icon.key());
     }
 
-    private static void bar(Canvas canvas, String tone, int from, int to, int y, int height) {
-        if (to <= from) return;
-        canvas.open("p", tone, 0, 0, Map.of());
-        canvas.rectangle("lane", from, y, to - from, height, 0);
-        canvas.close();
-    }
-
-    private static String drawn(Consumer<Canvas> drawing) {
-        var canvas = new SvgCanvas(Piece.SHEET).keepingWidths();
-        drawing.accept(canvas);
-        return canvas.shapes();
+    private String drawn(Runnable drawing) {
+        drawing.run();
+        return canvas.takeShapes();
     }
 }

@@ -1,6 +1,10 @@
 package distsys.see.view;
 
 import distsys.model.NodeId;
+import distsys.see.canvas.Icon;
+import distsys.see.cast.CastRun;
+import distsys.see.cast.Casting;
+import distsys.see.cast.Hints;
 import distsys.see.text.Lines;
 import distsys.trace.Event;
 import distsys.trace.Kind;
@@ -14,34 +18,41 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /** The nodes of a view: which of them are clients, and in which tier or region each one is. */
 final class Members {
 
-    /** The field in which a scripted client says what it is doing. */
-    static final String DOING = "doing";
-
-    private static final Pattern CLIENT = Pattern.compile(".*Client|Script|Asker|Customer");
-
     /** In the order of their indexes, without services that nobody calls. */
     final List<NodeId> all;
+    final Extras extras;
+    final Casting casting;
+    final CastRun cast;
+
     private final Description.Places places;
     private final TraceDetails details;
     private final Set<NodeId> clients = new HashSet<>();
     private final Map<NodeId, String> kinds = new HashMap<>();
     private final boolean isMixed;
 
-    Members(Trace trace, TraceDetails details, Description.Places places) {
+    Members(Trace trace, TraceDetails details, Description.Places places, Extras extras) {
+        this.extras = extras;
         this.places = places;
         this.details = details;
         all = Lines.of(trace).shown().stream().sorted().toList();
         for (Event e : trace.keptOfKind(Kind.START)) {
             Set<String> fields = trace.changes().getOrDefault(e.seq(), Map.of()).keySet();
-            if (fields.contains(DOING)) clients.add(e.node());
             kinds.put(e.node(), details.className(e.node()).orElse(fields.stream().filter(f -> !Template.isOnDisk(f)).toList().toString()));
         }
-        for (NodeId node : all) if (CLIENT.matcher(className(node)).matches() || node.name().matches("c\\d+|client.*")) clients.add(node);
+        Hints hints = extras.hints();
+        List<String> names = all.stream().map(NodeId::name).toList();
+        for (NodeId node : named(places.clients())) {
+            if (!extras.hints().icons().containsKey(node.name()) && Casting.NONE.body(node.name()) == Icon.SERVER) {
+                hints = hints.withIcon(node.name(), Icon.PERSON);
+            }
+        }
+        casting = Casting.of(trace, names, hints);
+        cast = new CastRun(trace, casting);
+        clients.addAll(those(node -> casting.isPerson(node.name())));
         if (!places.clients().isEmpty() || clients.containsAll(all)) clients.clear();
         clients.addAll(named(places.clients()));
         isMixed = servers().stream().map(this::className).distinct().count() > 1;
@@ -73,6 +84,16 @@ final class Members {
     String role(NodeId node) {
         String given = places.roles().getOrDefault(node.name(), places.roles().get(className(node)));
         return given != null ? given : isClient(node) ? "client" : isMixed ? className(node) : "";
+    }
+
+    /** The same where it adds something to the node's body and name. */
+    String ownRole(NodeId node) {
+        String role = role(node);
+        return role.equalsIgnoreCase(node.name()) || role.equals("client") && casting.isPerson(node.name()) ? "" : role;
+    }
+
+    boolean isReply(Flight flight) {
+        return flight.question != null || cast.isReply(flight.send);
     }
 
     /** The author's tiers, after a tier of the nodes that they do not name; empty if there are none. */

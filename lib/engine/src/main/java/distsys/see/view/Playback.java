@@ -71,7 +71,7 @@ final class Playback {
         shown = trace.events().subList(begin, end);
         isWhole = begin == 0 && end == trace.events().size();
         details = TraceDetails.of(trace);
-        members = new Members(trace, details, description.places());
+        members = new Members(trace, details, description.places(), description.extras());
         plans = CardPlan.of(trace, members, description.cards());
         for (NodeId node : members.all) faces.put(node, Face.ABSENT);
         steps.add(new Step(0, null, begin == 0 || begin >= end ? 0 : trace.events().get(begin).time()));

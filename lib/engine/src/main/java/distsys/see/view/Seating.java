@@ -3,6 +3,7 @@ package distsys.see.view;
 import distsys.model.NodeId;
 import distsys.see.canvas.Labels.Box;
 import distsys.see.html.Sizes;
+import distsys.see.view.Piece.Align;
 import distsys.see.view.Stage.Seat;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,19 +20,17 @@ final class Seating {
 
     /** More nodes are dots without cards. */
     static final int MOST_CARDS = 12;
-    private static final int WIDE_RADIUS = 27, NARROW_RADIUS = 22, STEM = 13, GAP = 12, EDGE = 8, REGION_NAME = 20;
-    private static final int MOST_ACROSS = 4, MOST_IN_NARROW_ROW = 3, LEAST_CARD = 110, WIDEST_CARD = 212;
+    private static final int NARROW_RADIUS = 28, RING_RADIUS = 20, STEM = 16, GAP = 12, EDGE = 6, REGION_NAME = 20;
+    private static final int MOST_ACROSS = 4, MOST_IN_NARROW_ROW = 3, LEAST_CARD = 60, WIDEST_CARD = 196;
 
     private final Playback run;
     private final Map<NodeId, Card.Needs> needs;
     /** Counterclockwise from the top left corner, as a ring is read. */
     private final List<NodeId> top = new ArrayList<>(), left = new ArrayList<>(), bottom = new ArrayList<>(), right = new ArrayList<>();
     private final int gap;
-    private final boolean hasFaults;
 
     Seating(Playback run) {
         this.run = run;
-        hasFaults = run.steps.stream().anyMatch(Step::isFault);
         needs = run.members.all.size() > MOST_CARDS ? Map.of() : Card.Needs.of(run);
         gap = run.members.regions().isEmpty() ? GAP : GAP + REGION_NAME;
         List<List<NodeId>> layers = run.members.layers();
@@ -50,6 +49,14 @@ final class Seating {
 
     private void inRing(List<NodeId> clients, List<NodeId> servers) {
         int n = servers.size(), side = n == 4 ? 2 : (n + 1 + (n > 9 ? 1 : 0)) / 3;
+        if (clients.isEmpty() && n % 2 == 1 && n >= 3 && n <= 7) {
+            // Clockwise, with one at the top.
+            left.add(servers.getFirst());
+            top.add(servers.get(1));
+            right.addAll(servers.subList(2, 2 + n / 2));
+            left.addAll(servers.subList(2 + n / 2, n).reversed());
+            return;
+        }
         top.addAll(clients);
         left.addAll(servers.subList(0, side));
         bottom.addAll(servers.subList(side, n - side));
@@ -62,33 +69,41 @@ final class Seating {
     }
 
     Stage wide() {
-        int width = Sizes.WIDE, reach = WIDE_RADIUS + STEM;
+        int width = Boxes.LEAST_WIDE, radius = run.members.all.size() <= 7 ? 40 : 30, reach = radius + STEM;
         if (needs.isEmpty()) return dots(width, 480);
         var cards = new LinkedHashMap<NodeId, Card>();
+        // A single node at the top has its card beside it, which makes the stage lower.
+        boolean isTopBeside = top.size() == 1 && !left.isEmpty() && card(top.getFirst(), WIDEST_CARD, Align.LEFT).height <= 2 * radius + 4;
         for (NodeId node : run.members.all) {
-            cards.put(node, card(node, needs.get(node).width(run.members.role(node), LEAST_CARD, WIDEST_CARD)));
+            Align align = left.contains(node) ? Align.RIGHT : right.contains(node) || isTopBeside && top.contains(node) ? Align.LEFT
+                    : Align.MIDDLE;
+            int most = Math.min(WIDEST_CARD, width / Math.max(1, top.contains(node) ? top.size() : bottom.size()) - GAP);
+            cards.put(node, card(node, needs.get(node).width(node.name(), run.members.ownRole(node), LEAST_CARD, most), align));
         }
         int rows = Math.max(left.size(), right.size());
-        int pitch = Math.max(rows > 2 ? 100 : 130, Math.max(tallest(left, cards), tallest(right, cards)) + gap);
-        int topY = EDGE + tallest(top, cards) + reach, begin = top.isEmpty() ? EDGE : topY + WIDE_RADIUS + gap - GAP;
-        int middle = Math.max(rows * pitch, rows == 0 ? 110 : 0), bottomY = begin + middle + WIDE_RADIUS;
+        int pitch = Math.max(2 * radius + (rows > 2 ? 44 : 76), Math.max(tallest(left, cards), tallest(right, cards)) + gap);
+        int topY = EDGE + reach + (isTopBeside ? 0 : tallest(top, cards)), begin = top.isEmpty() ? EDGE : topY + radius + gap - GAP;
+        int middle = Math.max(rows * pitch, rows == 0 ? 130 : 0), bottomY = begin + middle + radius;
         var seats = new LinkedHashMap<NodeId, Seat>();
         across(top, cards, width, topY, -reach, 0, seats);
-        across(bottom, cards, width, bottomY, reach, 0, seats);
+        if (isTopBeside) seats.put(top.getFirst(), new Seat(top.getFirst(), width / 2, topY, cards.get(top.getFirst()), width / 2 + reach, 0));
+        across(bottom, cards, width, bottomY, radius + 8, 0, seats);
         for (List<NodeId> side : List.of(left, right)) {
             int sign = side == left ? 1 : -1, widest = side.stream().mapToInt(node -> cards.get(node).width).max().orElse(0);
             for (int i = 0; i < side.size(); i++) {
                 Card card = cards.get(side.get(i));
                 // The ends of a side lean inward, so that a message between them passes the nodes in its middle.
-                int inset = side.size() > 2 && (i == 0 || i == side.size() - 1) ? 60 : 0;
-                int fromEdge = Math.max(EDGE + widest + reach, 220) + inset, x = side == left ? fromEdge : width - fromEdge;
+                boolean leans = side.size() > 2 ? i == 0 || i == side.size() - 1 : i == 1 && bottom.isEmpty() && !top.isEmpty();
+                int fromEdge = Math.max(EDGE + widest + reach, 190), x = Math.min(fromEdge + (leans ? 80 : 0), width / 2 - radius - 60);
+                x = side == left ? x : width - x;
                 int y = begin + middle * (2 * i + 1) / (2 * side.size()) - (gap - GAP) / 2;
                 seats.put(side.get(i), new Seat(side.get(i), x, y, card, x - sign * reach - (sign > 0 ? card.width : 0),
                         y - card.height / 2));
             }
         }
-        int height = bottom.isEmpty() ? begin + middle : bottomY + reach + tallest(bottom, cards) + gap;
-        return stage(width, height, height, WIDE_RADIUS, seats, List.of(top, left, bottom, right));
+        int height = !bottom.isEmpty() ? bottomY + reach + tallest(bottom, cards) + gap - GAP : seats.values().stream()
+                .mapToInt(seat -> Math.max(seat.y() + radius, seat.cardY() + seat.card().height) + gap).max().orElseThrow();
+        return stage(width, height, height, radius, seats, List.of(top, left, bottom, right));
     }
 
     Stage narrow() {
@@ -103,13 +118,13 @@ final class Seating {
         List<NodeId> upper = all.subList(0, split), lower = all.subList(split, all.size());
         var cards = new LinkedHashMap<NodeId, Card>();
         for (List<NodeId> row : List.of(upper, lower)) {
-            for (NodeId node : row) cards.put(node, card(node, Math.min(WIDEST_CARD, width / row.size() - 4)));
+            for (NodeId node : row) cards.put(node, card(node, Math.min(WIDEST_CARD, width / row.size() - 4), Align.MIDDLE));
         }
         var seats = new LinkedHashMap<NodeId, Seat>();
-        int upperY = EDGE + tallest(upper, cards) + reach, lowerY = upperY + 230;
+        int upperY = EDGE + tallest(upper, cards) + reach, lowerY = upperY + 200;
         across(upper, cards, width, upperY, -reach, 44, seats);
-        across(lower, cards, width, lowerY, reach, 44, seats);
-        int height = lower.isEmpty() ? upperY + reach : lowerY + reach + tallest(lower, cards) + gap;
+        across(lower, cards, width, lowerY, NARROW_RADIUS + 6, 44, seats);
+        int height = lower.isEmpty() ? upperY + reach : lowerY + reach + tallest(lower, cards) + gap - GAP;
         return stage(width, height, height, NARROW_RADIUS, seats, List.of(upper, lower));
     }
 
@@ -130,19 +145,19 @@ final class Seating {
     }
 
     private Stage ringAboveCards(List<NodeId> all) {
-        int width = Sizes.NARROW, floor = 310, columns = all.size() > 8 ? 3 : 2, y = floor;
+        int width = Sizes.NARROW, floor = 330, columns = all.size() > 8 ? 3 : 2, y = floor;
         var seats = new LinkedHashMap<NodeId, Seat>();
         for (int first = 0; first < all.size(); first += columns) {
             int tallest = 0;
             for (int i = first; i < Math.min(all.size(), first + columns); i++) {
-                Card card = card(all.get(i), width / columns - 4);
-                Seat dot = onRing(all, i, width, floor, NARROW_RADIUS + 8);
-                seats.put(dot.node(), new Seat(dot.node(), dot.x(), dot.y(), card, (i - first) * (width / columns) + 2, y + Stage.HEADING));
+                Card card = card(all.get(i), width / columns - 8, Align.LEFT);
+                Seat dot = onRing(all, i, width, floor, RING_RADIUS + 34);
+                seats.put(dot.node(), new Seat(dot.node(), dot.x(), dot.y(), card, (i - first) * (width / columns) + 2, y));
                 tallest = Math.max(tallest, card.height);
             }
-            y += Stage.HEADING + tallest + 4;
+            y += tallest + 10;
         }
-        return new Stage(width, y, floor, NARROW_RADIUS, seats, List.of());
+        return new Stage(width, y, floor, RING_RADIUS, seats, List.of());
     }
 
     private Stage dots(int width, int height) {
@@ -158,11 +173,8 @@ final class Seating {
                 Curve.round(height / 2.0 - down * StrictMath.cos(angle)), null, 0, 0);
     }
 
-    private Card card(NodeId node, int width) {
-        Card.Needs own = needs.get(node);
-        // A node's disc shows a crash too, so faults alone are no reason for a card.
-        return new Card(run, node, own, width, hasFaults && (own.rows() > 0 || own.entries() >= 0) || own.word() + own.badge() > 0
-                || !run.members.role(node).isEmpty());
+    private Card card(NodeId node, int width, Align align) {
+        return new Card(run, node, needs.get(node), run.members.ownRole(node), width, align);
     }
 
     private static int tallest(List<NodeId> nodes, Map<NodeId, Card> cards) {
@@ -177,7 +189,7 @@ final class Seating {
             for (List<NodeId> side : sides) {
                 for (List<NodeId> patch : patches(side, members)) {
                     Box box = around(patch.stream().map(seats::get).flatMap(seat -> Stream.of(stage.disc(seat), seat.cardBox())).toList())
-                            .grown(width < Sizes.WIDE ? 1 : 6, 6);
+                            .grown(width <= Sizes.NARROW ? 1 : 6, 6);
                     regions.add(new Stage.Region(name, new Box(box.x(), box.y(), box.width(), box.height() + REGION_NAME - 4)));
                 }
             }

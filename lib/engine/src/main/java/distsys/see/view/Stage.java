@@ -15,10 +15,8 @@ import java.util.stream.Stream;
  */
 record Stage(int width, int height, int floor, int radius, Map<NodeId, Seat> seats, List<Region> regions) {
 
-    /** A node with a smaller radius is a dot, whose name does not fit into it. */
+    /** A node with a smaller radius is a speck, without a body. */
     static final int LEAST_NAMED = 18;
-    /** The height of the line that names a card below the floor. */
-    static final int HEADING = 16;
     private static final int[] BENDS = {9, 24, -14, 42, -30, 62, -50, 85, -75};
 
     /** A node's middle, and the top left corner of its card, which is null if it has none. */
@@ -34,7 +32,7 @@ record Stage(int width, int height, int floor, int radius, Map<NodeId, Seat> sea
 
         void draw(Canvas canvas) {
             canvas.rectangle("region", box.x(), box.y(), box.width(), box.height(), 12);
-            canvas.text("area", box.x() + 8, box.y() + box.height() - 6, Piece.SHEET.fit("area", name, box.width() - 16));
+            canvas.text("axis", box.x() + 8, box.y() + box.height() - 7, Piece.SHEET.fit("axis", name, box.width() - 16));
         }
     }
 
@@ -55,7 +53,7 @@ record Stage(int width, int height, int floor, int radius, Map<NodeId, Seat> sea
             way = tried;
             break;
         }
-        double rim = Math.min(0.45, (radius + 7) / way.span());
+        double rim = Math.min(0.45, (radius + 9) / way.span());
         return way.part(rim, 1 - rim);
     }
 
@@ -63,23 +61,9 @@ record Stage(int width, int height, int floor, int radius, Map<NodeId, Seat> sea
         return new Box(seat.x() - radius, seat.y() - radius, 2 * radius, 2 * radius);
     }
 
-    /** Draws what never changes, apart from the regions: frames, stems, and the names that do not fit into their nodes. */
+    /** Draws the names of the nodes whose cards are elsewhere, or that have none. */
     void draw(Canvas canvas) {
-        for (Seat seat : seats.values()) {
-            if (seat.card() == null) {
-                name(canvas, seat);
-                continue;
-            }
-            if (seat.card().slots.isEmpty()) continue;
-            Box box = seat.cardBox();
-            if (box.y() >= floor) {
-                canvas.text("area", box.x() + 4, box.y() - 4, Piece.SHEET.fit("area", seat.node().name(), box.width()));
-            } else {
-                canvas.line("stem", seat.x(), seat.y(), Math.clamp(seat.x(), box.x(), box.x() + box.width()),
-                        Math.clamp(seat.y(), box.y(), box.y() + box.height()));
-            }
-            canvas.rectangle("frame", box.x(), box.y(), box.width(), box.height(), 7);
-        }
+        for (Seat seat : seats.values()) if (seat.card() == null || seat.cardY() >= floor) name(canvas, seat);
     }
 
     private void name(Canvas canvas, Seat seat) {

@@ -5,6 +5,7 @@ import distsys.run.tape.Replay;
 import distsys.see.canvas.PixelCanvas;
 import distsys.see.canvas.Sheet;
 import distsys.see.canvas.SvgCanvas;
+import distsys.see.cast.Heading;
 import distsys.see.html.HtmlCard;
 import distsys.see.html.Scripts;
 import distsys.see.html.Sizes;
@@ -31,13 +32,14 @@ public final class View {
     /** If a trace has this setting, its film says at which event each step begins, so that the rest of a page can follow the view. */
     public static final String NUMBERED_STEPS = "numbered steps";
     /** An output has 200 KB: the film, the diagram in three sizes, the PNG, and this much of script and card. */
-    private static final int MOST_BYTES = 196_000, SCRIPT_BYTES = 16_000, MOST_PNG_BYTES = 60_000, LEAST_EVENTS = 16;
+    private static final int MOST_BYTES = 196_000, SCRIPT_BYTES = 22_000, MOST_PNG_BYTES = 60_000, LEAST_EVENTS = 16;
     /** A view that opens with the code shows at most this many events. */
     private static final int MOST_DEBUGGED = 5_000;
     /** If a recording is full before the violation, another one begins this many events before it. */
     private static final int LEAD_UP = 200;
-    private static final Scripts.Script SCRIPT = Scripts.script(Sheet.VIEW.css() + Sheet.resource("live/view.css"), "live/elements",
-            "live/film", "live/stage", "live/inspector", "live/view");
+    private static final Scripts.Script SCRIPT = Scripts.script(
+            Sheet.VIEW.css() + Sheet.resource("live/player.css") + Sheet.resource("live/view.css"),
+            "live/elements", "live/player", "live/inline", "live/film", "live/stage", "live/inspector", "live/view");
 
     private final Trace trace;
     private final Description description;
@@ -215,6 +217,10 @@ public final class View {
         return Words.both(Words.both(what, some), Words.partial(trace));
     }
 
+    private Heading heading() {
+        return Heading.of(title(), subtitle(), "whole run: " + Words.counts(trace), run().members.casting);
+    }
+
     /** All that the diagram says, and a hash of the rest. */
     public String text() {
         if (!refusal().isEmpty()) return refusal();
@@ -239,8 +245,8 @@ public final class View {
         }
         String id = "dv" + Hash.of(text(), description.focus().still() + packedCode + chosenStill + storyHtml());
         String options = "{\"still\":" + (description.focus().still() || story != null) + "}";
-        return new HtmlCard("ds-view " + id + (hasCode() ? " ds-has-code" : "")).title(title()).subtitle(subtitle())
-                .add(storyHtml()).add("<div class=\"ds-still\">" + still() + "</div>").html()
+        return new HtmlCard("ds-view " + id + (hasCode() ? " ds-has-code" : "")).heading(heading())
+                .add(storyHtml()).add("<div class=\"ds-still\">" + still() + "</div>").inspect(heading(), "").html()
                 + SCRIPT.element(id, packed, options)
                 + (opensWithCode ? CodePane.element(id, packedCode) : "");
     }
@@ -268,11 +274,11 @@ public final class View {
     /** The diagram in its card; null if there is nothing to draw. */
     public byte[] png() {
         if (!refusal().isEmpty()) return null;
-        int height = diagram().draw(new SvgCanvas(Sheet.VIEW), Sizes.WIDE, 70) + 12;
+        int top = heading().height(Sheet.VIEW), height = diagram().draw(new SvgCanvas(Sheet.VIEW), Sizes.WIDE, top) + 14;
         boolean hasRoom = !opensWithCode && SCRIPT_BYTES + packed.length() + 3 * still().length() <= MOST_BYTES;
         return PixelCanvas.longPng(Sheet.VIEW, hasRoom ? height : 0, canvas -> {
-            HtmlCard.draw(canvas, title(), subtitle(), height);
-            diagram().draw(canvas, Sizes.WIDE, 70);
+            heading().draw(canvas, height);
+            diagram().draw(canvas, Sizes.WIDE, top);
             return height;
         });
     }

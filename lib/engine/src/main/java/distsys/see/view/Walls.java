@@ -3,11 +3,15 @@ package distsys.see.view;
 import distsys.model.NodeId;
 import distsys.see.canvas.Canvas;
 import distsys.see.canvas.Labels.Box;
+import distsys.see.canvas.Route;
+import distsys.see.cast.Cast;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
-/** Partitions as walls. A wall runs where the nearest node changes from one side to the other: along the edges of a Voronoi diagram. */
+/** Partitions as tears. A tear runs where the nearest node changes from one side to the other: along the edges of a Voronoi diagram. */
 final class Walls {
 
     private Walls() {}
@@ -31,30 +35,36 @@ final class Walls {
         return -1;
     }
 
-    /** Draws one partition, in time cubic in the number of nodes. Nodes that are on neither side are left out of account. */
-    static void draw(Canvas canvas, Stage stage, String partition) {
+    /** The straight parts of one partition, in time cubic in the number of nodes. Nodes that are on neither side are left out of account. */
+    static List<Route> edges(Stage stage, String partition) {
         List<List<String>> sides = sides(partition);
-        List<Stage.Seat> seats = stage.seats().values().stream().filter(seat -> side(sides, seat.node()) >= 0).toList();
-        edges(canvas, stage, sides, seats);
+        return edges(stage, sides, stage.seats().values().stream().filter(seat -> side(sides, seat.node()) >= 0).toList());
     }
 
-    /** The same, but where possible the wall stops short of nodes that are on neither side, whose arrows it does not block. */
-    static void drawShort(Canvas canvas, Stage stage, String partition) {
-        if (!edges(canvas, stage, sides(partition), List.copyOf(stage.seats().values()))) draw(canvas, stage, partition);
+    /** The same, but where possible the tear stops short of nodes that are on neither side, whose arrows it does not block. */
+    static List<Route> shortEdges(Stage stage, String partition) {
+        List<Route> edges = edges(stage, sides(partition), List.copyOf(stage.seats().values()));
+        return edges.isEmpty() ? edges(stage, partition) : edges;
     }
 
-    /** Returns whether it drew any. */
-    private static boolean edges(Canvas canvas, Stage stage, List<List<String>> sides, List<Stage.Seat> seats) {
-        boolean any = false;
+    private static List<Route> edges(Stage stage, List<List<String>> sides, List<Stage.Seat> seats) {
+        var edges = new ArrayList<Route>();
         for (Stage.Seat a : seats) {
             int own = side(sides, a.node());
-            for (Stage.Seat b : seats) if (own >= 0 && own < side(sides, b.node())) any |= edge(canvas, stage, seats, a, b);
+            for (Stage.Seat b : seats) if (own >= 0 && own < side(sides, b.node())) edge(stage, seats, a, b).ifPresent(edges::add);
         }
-        return any;
+        return edges;
+    }
+
+    static void draw(Canvas canvas, Route edge) {
+        int dx = edge.x2() - edge.x1(), dy = edge.y2() - edge.y1();
+        canvas.turn(edge.x1(), edge.y1(), Curve.round(Math.toDegrees(StrictMath.atan2(dy, dx))));
+        Cast.tear(canvas, 0, Curve.round(StrictMath.hypot(dx, dy)), 0, false);
+        canvas.close();
     }
 
     /** The part of the line halfway between two nodes that is on the stage and no nearer to any third. */
-    private static boolean edge(Canvas canvas, Stage stage, List<Stage.Seat> seats, Stage.Seat a, Stage.Seat b) {
+    private static Optional<Route> edge(Stage stage, List<Stage.Seat> seats, Stage.Seat a, Stage.Seat b) {
         double x = (a.x() + b.x()) / 2.0, y = (a.y() + b.y()) / 2.0, dx = a.y() - b.y(), dy = b.x() - a.x();
         double[] range = {-stage.width(), stage.width()};
         limit(range, dx, stage.width() - x);
@@ -65,10 +75,9 @@ final class Walls {
             double ex = c.x() - a.x(), ey = c.y() - a.y();
             if (c != a && c != b) limit(range, dx * ex + dy * ey, ((c.x() + a.x()) / 2.0 - x) * ex + ((c.y() + a.y()) / 2.0 - y) * ey);
         }
-        if (range[0] >= range[1]) return false;
-        canvas.line("wall", Curve.round(x + range[0] * dx), Curve.round(y + range[0] * dy), Curve.round(x + range[1] * dx),
-                Curve.round(y + range[1] * dy));
-        return true;
+        if (range[0] >= range[1]) return Optional.empty();
+        return Optional.of(Route.straight(Curve.round(x + range[0] * dx), Curve.round(y + range[0] * dy), Curve.round(x + range[1] * dx),
+                Curve.round(y + range[1] * dy)));
     }
 
     /** Narrows the range to those {@code t} with {@code t * factor <= bound}. */

@@ -6,9 +6,10 @@ const MOST_CAUSES = 8;
 
 /** `player` is that of view.js. Where an engine can change the run, touch/view.js has set `root.changer`. */
 function Inspector(root, player) {
-  const menu = make("select", {"class": "ds-inspect", "aria-label": "Inspect a node or a message", ...OURS});
+  const menu = make("select", {"class": "ds-choices", "aria-label": "Inspect a node or a message", ...OURS});
   const panel = make("div", {"class": "ds-panel", role: "group", "aria-label": "What you have chosen"});
   let choices = [];
+  const refocus = () => (menu.checkVisibility() ? menu : root.querySelector(".ds-play")).focus({preventScroll: true});
   const named = flight => `“${flight.label}” from ${flight.from.name} to ${flight.to.name}`;
   menu.addEventListener("change", () => player.choose(choices[menu.selectedIndex]));
 
@@ -24,7 +25,7 @@ function Inspector(root, player) {
 
   function contents(choice, step) {
     const changes = root.changer?.buttons(choice, step) ?? [];
-    const close = button("Close", () => { player.choose(null); menu.focus(); });
+    const close = button("Close", () => { player.choose(null); refocus(); });
     const head = words => make("div", {"class": "ds-bar"}, make("b", {}, words), ...changes, close);
     if (choice.flight) return [head(named(choice.flight))];
     const values = player.stage.values(choice.node, step), asked = values.find(value => value.slot === choice.slot);
@@ -39,13 +40,13 @@ function Inspector(root, player) {
   function show(choice, position) {
     const film = player.film, step = film.stepAt(position), focused = [...panel.querySelectorAll("button")].indexOf(document.activeElement);
     panel.replaceChildren(...choice ? contents(choice, step) : []);
-    if (focused >= 0) (panel.querySelectorAll("button")[focused] ?? menu).focus();
+    if (focused >= 0) (panel.querySelectorAll("button")[focused] ?? {focus: refocus}).focus();
   }
 
   function list(choice, position) {
     const film = player.film, flights = film.flying(position).slice(-MOST_FLIGHTS);
     choices = [null, ...film.nodes.map(node => ({node})), ...flights.map(flight => ({flight}))];
-    menu.replaceChildren(...choices.map(c => make("option", {}, !c ? "Inspect…" : c.node?.name ?? named(c.flight))));
+    menu.replaceChildren(...choices.map(c => make("option", {}, !c ? "Choose…" : c.node?.name ?? named(c.flight))));
     menu.selectedIndex = Math.max(0, choices.findIndex(c => c && choice && c.node === choice.node && c.flight === choice.flight));
   }
 

@@ -95,13 +95,14 @@ function Player({name, seek, next, pace, play, inspect, colours = {}}) {
     }, pause);
   }
 
-  /** `words` is a text or some nodes; `value` is what a screen reader says. */
+  /** `words` is a text, or a list of one element or none; `value` is what a screen reader says. */
   function show(position, words, time, value) {
     slider.value = at = position;
     slider.setAttribute("aria-valuetext", value);
     rail.style.setProperty("--now", percent(track.share(position)));
     clock.textContent = track.ticks?.length ? "" : time;
-    sentence.replaceChildren(...typeof words === "string" ? coloured(words, colours) : words);
+    if (typeof words === "string") sentence.replaceChildren(...coloured(words, colours));
+    else if (sentence.firstChild !== (words[0] ?? null)) sentence.replaceChildren(...words);
     back.ariaDisabled = String(after(at, -1) < 0);
     forward.ariaDisabled = String(after(at, 1) < 0);
     for (const one of moments.children) one.ariaCurrent = one.position === at ? "step" : null;

@@ -18,14 +18,14 @@ function shape(name, attributes, source) {
 function Stage(film, layout, choose) {
   const [width, height, radius] = layout.size, parsed = new Map(), shown = new Map();
   const copy = source => (parsed.get(source) ?? parsed.set(source, shape("g", {}, source)).get(source)).cloneNode(true);
-  const svg = shape("svg", {"class": "ds-cv ds-stage", viewBox: `0 0 ${width} ${height}`, role: "img", style: `max-width:${1.25 * width}px`,
+  const svg = shape("svg", {"class": "ds-cv ds-stage", viewBox: `0 0 ${width} ${height}`, role: "img", style: `max-width:${1.15 * width}px`,
     "aria-label": "The nodes and the messages in flight. The sentence below says what happens, and Inspect reads out any of them."});
   const walls = shape("g", {}), lines = shape("g", {}), pills = shape("g", {}),
     halo = shape("circle", {"class": "ds-chosen", r: radius + 10});
-  svg.append(shape("g", {}, layout.ground), walls, shape("g", {}, layout.frames), lines);
+  svg.append(shape("g", {}, film.data.icons + layout.ground), walls, shape("g", {}, layout.frames), lines);
   const seats = layout.seats.map((places, number) => {
     const node = film.nodes[number], card = shape("g", {}), [x, y] = places[0];
-    const ring = shape("circle", {"class": "timer", r: radius + 4, pathLength: 1, transform: `translate(${x} ${y}) rotate(-90)`});
+    const ring = shape("circle", {"class": "timer", r: radius, pathLength: 1, transform: `translate(${x} ${y}) rotate(-90)`});
     const slots = places.map(([left, top, history], slot) => {
       const element = shape("g", {"class": slot ? "ds-value" : "ds-node", transform: `translate(${left} ${top})`});
       if (!slot) element.dataset.node = node.name;
@@ -33,13 +33,10 @@ function Stage(film, layout, choose) {
       return {element, history: History(film.data.histories[history])};
     });
     card.append(...slots.slice(1).map(slot => slot.element));
-    svg.append(card, ring, slots[0].element);
+    svg.append(card, slots[0].element, ring);
     return {x, y, card, ring, slots};
   });
   svg.append(halo, pills);
-  const [signs, signsHeight] = layout.legend;
-  const legend = shape("svg", {"class": "ds-cv", viewBox: `0 0 ${width} ${signsHeight}`, "aria-hidden": true,
-    style: `max-width:${width}px`}, signs);
 
   function wayOf({link, from, to}) {
     const a = seats[from.number], b = seats[to.number];
@@ -47,31 +44,29 @@ function Stage(film, layout, choose) {
   }
 
   function sprite(flight) {
-    const way = wayOf(flight), [x1, y1, cx, cy, x2, y2] = way, [source, room, tone] = film.data.pills[flight.pill];
-    const line = shape("g", {"class": tone}), body = shape("g", {"class": "ds-flight"});
-    line.append(shape("path", {"class": flight.isBulk ? "bulk" : "way", d: `M${x1} ${y1}Q${cx} ${cy} ${x2} ${y2}`}));
-    if (room) {
-      const degrees = Math.atan2(y2 - cy, x2 - cx) * 180 / Math.PI;
-      line.append(shape("path", {"class": "full", d: "M2 0l-11-5v10z", transform: `translate(${x2} ${y2}) rotate(${degrees})`}));
-    }
-    line.classList.toggle("ds-faint", !room);
+    const way = wayOf(flight), [x1, y1, cx, cy, x2, y2] = way, [source, room, tone, isReply] = film.data.pills[flight.pill];
+    const line = shape("g", {"class": tone}), body = shape("g", {"class": "ds-flight"}), trail = shape("path", {"class": "tint ds-trail"});
+    const degrees = Math.atan2(y2 - cy, x2 - cx) * 180 / Math.PI;
+    line.append(shape("path", {"class": "pending", d: `M${x1} ${y1}Q${cx} ${cy} ${x2} ${y2}`}), trail,
+      shape("path", {"class": isReply ? "reply" : "hd", d: "M1 0l-10-4.5v9z", transform: `translate(${x2} ${y2}) rotate(${degrees})`}));
+    line.classList.toggle("ds-faint", !layout.ways.length);
     const [big, small] = [source, film.data.pills[flight.dot][0]].map(copy);
-    const cross = shape("path", {"class": "cross", d: "M-6-6l12 12m0-12l-12 12"});
-    body.append(shape("circle", {r: 13, fill: "transparent"}), big, small, cross);
+    const cross = shape("path", {"class": "end", d: "M-6-6l12 12m0-12l-12 12"});
+    body.append(shape("circle", {r: 16, fill: "transparent"}), big, small, cross);
     body.addEventListener("click", () => choose({flight}));
     lines.append(line);
     pills.append(body);
-    return {way, room, line, body, big, small, cross};
+    return {way, room: width < 500 && room > 130 ? 0 : room, line, trail, body, big, small, cross};
   }
 
-  /** A message whose label would cover an earlier one's is a dot. */
+  /** A message whose label would cover an earlier one's is only an icon. */
   function move(flight, position, step, taken, isChosen) {
     const s = shown.get(flight) ?? shown.set(flight, sprite(flight)).get(flight), [x1, y1, cx, cy, x2, y2] = s.way;
     const isDead = flight.death >= 0 && flight.end.index <= step.index;
     const t = film.progress(flight, position) * (flight.death < 0 ? 1 : layout.deaths[flight.death] / 100), u = 1 - t;
     const x = u * u * x1 + 2 * u * t * cx + t * t * x2, y = u * u * y1 + 2 * u * t * cy + t * t * y2;
-    const left = Math.max(s.room / 2, Math.min(width - s.room / 2, x)), top = !isDead ? y : y + (y1 < y ? -21 : 21);
-    const isBig = s.room > 0 && taken.every(other => Math.abs(other.top - top) >= 19
+    const left = Math.max(s.room / 2, Math.min(width - s.room / 2, x)), top = y;
+    const isBig = s.room > 0 && !isDead && taken.every(other => Math.abs(other.top - top) >= 26
       || Math.abs(other.left - left) * 2 >= other.room + s.room);
     if (isBig) taken.push({left, top, room: s.room});
     s.body.setAttribute("transform", `translate(${x.toFixed(1)} ${y.toFixed(1)})`);
@@ -79,7 +74,12 @@ function Stage(film, layout, choose) {
     s.big.style.display = isBig ? "" : "none";
     s.small.style.display = isBig || isDead ? "none" : "";
     s.cross.style.display = isDead ? "" : "none";
-    s.big.firstChild.classList.toggle("bad", isDead);
+    // The trail widens from the sender to the message. A lost message's way ends at its cross.
+    const [bendX, bendY] = [x1 + t * (cx - x1), y1 + t * (cy - y1)];
+    const half = (flight.isBulk ? 13 : s.room ? 9 : 5) / (Math.hypot(x - bendX, y - bendY) || 1);
+    const [asideX, asideY] = [(bendY - y) * half, (x - bendX) * half], bend = `Q${bendX} ${bendY}`;
+    s.trail.setAttribute("d", isDead ? `M${x1} ${y1}${bend} ${x} ${y}`
+      : `M${x1} ${y1}${bend} ${x + asideX} ${y + asideY}L${x - asideX} ${y - asideY}${bend} ${x1} ${y1}z`);
     s.line.classList.toggle("ds-dead", isDead);
     s.line.classList.toggle("ds-picked", isChosen);
   }
@@ -112,5 +112,5 @@ function Stage(film, layout, choose) {
     }).filter(value => value.words);
   }
 
-  return {svg, legend, layout, show, values};
+  return {svg, layout, show, values};
 }

@@ -1,8 +1,8 @@
-// The player of a cluster view. For one view: id is the class of its copies on the page, word its packed film, and options.still says
+// After player.js. Plays a cluster view. For one view: id is the class of its copies on the page, word its packed film, and options.still says
 // whether it opens as the diagram. Nothing moves until the reader asks.
 
 /** Below this width, in pixels, the narrow stage is used. */
-const NARROW = 660;
+const NARROW = 720;
 
 function enliven(root, json) {
   const player = root.player = {original: Film(json), load, choose, visit, play, seek, refresh, read: Film, position: 0,
@@ -16,33 +16,33 @@ function enliven(root, json) {
     one.append(...row.childNodes);
     row.append(one);
   }
-  const [scene, signs, lanes] = [0, 1, 2].map(() => make("div", {}));
-  const [caption, detail] = ["ds-caption", "ds-note"].map(name => make("div", {"class": name})),
-    clock = make("span", {"class": "ds-clock"});
+  const scene = make("div", {}), [caption, detail, notice] = ["ds-caption", "ds-note", "ds-note"].map(name => make("div", {"class": name}));
   const words = make("div", {"class": "ds-words", role: "status"}, caption, detail);
-  const slider = make("input", {type: "range", min: 0, step: 1, "aria-label": "Position in the run", ...OURS});
   const speed = make("select", {"aria-label": "Speed", ...OURS}, ...[0.5, 1, 2, 4].map(value => make("option", {value}, value + "×")));
-  const toggle = button("Play", () => play(!request), {"class": "ds-play"}), mode = button("", () => stand(still.hidden));
-  const back = button("←", () => stop(-1), {"aria-label": "Previous step"}), next = button("→", () => stop(1), {"aria-label": "Next step"});
-  const track = make("div", {"class": "ds-track"}, lanes, slider), moving = [back, next, speed, inspector.menu, clock, track];
-  const film = make("div", {"class": "ds-film"}, scene, words);
-  const below = make("div", {"class": "ds-film"}, inspector.panel, signs);
-  const code = button("Code", () => showCode(), {"class": "ds-show-code"});
-  const controls = make("div", {"class": "ds-bar ds-controls"}, toggle, mode, code, ...moving);
+  const mode = button("", () => stand(still.hidden)), code = button("Code", () => showCode(), {"class": "ds-show-code"});
+  const tools = make("div", {"class": "ds-bar"}, mode, speed, inspector.menu);
+  const inspect = root.querySelector(".ds-inspect") ?? make("details", {"class": "ds-inspect"}, make("summary", {}, "Inspect"));
+  const controls = Player({name: "Position in the run", seek: go, next: nextStop, play, inspect});
+  const film = make("div", {"class": "ds-film"}, scene), below = make("div", {"class": "ds-film"}, inspector.panel);
   // pane is the debugger (code/pane.js) while it is open. It takes player.parts into its own layout.
   let request = 0, choice = null, pane = null;
-  player.parts = [film, controls];
+  player.parts = [film, controls.element];
   speed.value = 1;
-  root.append(make("style", {}, CSS), film, controls, below);
+  controls.element.classList.add("ds-controls");
+  controls.buttons.lastChild.before(code);
+  inspect.firstChild.after(tools, notice);
+  root.append(make("style", {}, CSS), film, controls.element, below, inspect);
+  still.querySelectorAll(".ds-sizes").forEach(inlineStill);
 
   function load(other, position) {
     pane?.wait();
     player.film = other;
     if (story) story.hidden = other !== player.original;
     player.stage = choice = null;
-    slider.max = other.length;
-    lanes.replaceChildren(shape("svg", {"class": "ds-cv", viewBox: "0 0 1000 " + other.data.lanes, preserveAspectRatio: "none",
-      "aria-hidden": true}, other.data.track));
+    notice.textContent = other.data.notice;
+    controls.lay({last: other.length, share: at => at / other.length, nearest: share => Math.round(share * other.length),
+      moments: other.data.moments.map(([step, ...rest]) => [other.positionOf(other.steps[step]), ...rest])
+        .map(([at, ...rest]) => [at / other.length, at, ...rest])});
     player.position = position;
     fit();
     choose(null);
@@ -68,6 +68,9 @@ function enliven(root, json) {
       pane?.close();
       pane = null;
     }
+    // The debugger has the sentence and the menu in its own layout.
+    if (pane) film.append(words);
+    (pane ? controls.element.firstChild : tools).append(inspector.menu);
     words.told = null;
     fit();
     seek(player.position);
@@ -88,7 +91,6 @@ function enliven(root, json) {
     if (player.stage?.layout === layout) return;
     player.stage = Stage(player.film, layout, chosen => choose(chosen, true));
     scene.replaceChildren(player.stage.svg);
-    signs.replaceChildren(player.stage.legend);
     seek(player.position);
   }
 
@@ -99,13 +101,12 @@ function enliven(root, json) {
     for (const row of storySteps) row.firstChild.ariaCurrent = told.index === +row.dataset.step ? "step" : null;
     if (words.told !== told) {
       words.told = told;
-      caption.replaceChildren(pane ? told.sentence : told.caption,
+      caption.replaceChildren(...coloured(pane ? told.sentence : told.caption, film.data.colours),
         ...told.mark ? [make("b", {"class": told.isWrong ? "ds-wrong" : ""}, " " + told.mark)] : []);
       detail.textContent = told.detail;
     }
-    clock.textContent = film.data.isTimed ? timeInWords(film.timeAt(at)) : "step " + Math.round(told.time / 1e6);
-    slider.value = at;
-    slider.setAttribute("aria-valuetext", clock.textContent + ": " + told.caption);
+    const clock = film.data.isTimed ? timeInWords(film.timeAt(at)) : "step " + Math.round(told.time / 1e6);
+    controls.show(at, pane || !still.hidden ? [] : [words], clock, clock + ": " + told.caption);
     if (!request) inspector.list(debugged?.choice ?? choice, at);
     root.dispatchEvent(new Event("ds-seek"));
   }
@@ -113,10 +114,11 @@ function enliven(root, json) {
   function play(wanted) {
     cancelAnimationFrame(request);
     request = 0;
-    toggle.textContent = wanted ? "Pause" : "Play";
+    controls.showPlaying(wanted);
     // A screen reader could not keep up with the captions of a run that plays.
     words.setAttribute("aria-live", wanted ? "off" : "polite");
     if (!wanted) return seek(player.position);
+    if (!still.hidden) player.position = 0;
     stand(false);
     inspector.show(choice = null, 0);
     if (player.position >= player.film.length) player.position = 0;
@@ -131,14 +133,17 @@ function enliven(root, json) {
   }
 
   function go(position) {
+    stand(false);
     player.position = position;
     if (pane) play(false);
     else choose(choice?.node ? choice : null);
   }
 
-  function stop(direction) {
-    const {stops} = player.film, at = player.position;
-    go(direction > 0 ? stops.find(s => s > at) ?? at : stops.findLast(s => s < at) ?? Math.min(at, stops[0]));
+  /** -1 if there is none. From the diagram, either button leads to where the animation stands. */
+  function nextStop(at, direction) {
+    const {stops} = player.film;
+    if (!still.hidden) return Math.round(player.position);
+    return (direction > 0 ? stops.find(stop => stop > at) : stops.findLast(stop => stop < at)) ?? -1;
   }
 
   function visit(step) {
@@ -158,18 +163,20 @@ function enliven(root, json) {
   }
 
   function stand(isStill) {
+    const wasStill = !still.hidden;
     if (isStill) play(false);
     if (isStill) root.changer?.drawStill(still);
     still.hidden = !isStill;
-    for (const e of [film, below, ...moving]) e.hidden = isStill;
+    for (const e of [film, below, speed, inspector.menu, notice]) e.hidden = isStill;
+    controls.element.classList.toggle("ds-standing", isStill);
     mode.textContent = isStill ? "Step through" : "Diagram";
+    if (wasStill !== isStill) seek(player.position);
   }
 
-  slider.addEventListener("input", () => go(+slider.value));
   root.addEventListener("keydown", e => {
     const direction = {ArrowLeft: -1, ArrowRight: 1}[e.key];
     if (e.key === "Escape" && choice) choose(null);
-    else if (direction && still.hidden && e.target.tagName !== "SELECT" && !(e.altKey || e.ctrlKey || e.metaKey)) stop(direction);
+    else if (direction && still.hidden && e.target.tagName !== "SELECT" && !(e.altKey || e.ctrlKey || e.metaKey)) controls.step(direction);
     else return;
     e.preventDefault();
   });

@@ -1,0 +1,49 @@
+package distsys.see.view;
+
+import distsys.see.cast.Hints;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What an author has added to a view that is not in its run.
+ *
+ * @param things     words that are drawn as aligned blocks
+ * @param partitions each as a cut's payload: {@code A B / C}
+ */
+public record Extras(Hints hints, List<String> things, List<String> partitions,
+                     List<Callout> callouts) {
+
+    public static final Extras NONE = new Extras(Hints.NONE, List.of(), List.of(), List.of());
+
+    /**
+     * @param about the label of an arrow, or the name of a node
+     * @param thing one that this node holds; may be empty
+     */
+    public record Callout(String about, String thing, String words, boolean isViolation) {}
+
+    public Extras with(Hints other) {
+        return new Extras(other, things, partitions, callouts);
+    }
+
+    public Extras withThings(List<String> words) {
+        return new Extras(hints, words, partitions, callouts);
+    }
+
+    public Extras withPartition(String sides) {
+        return new Extras(hints, things, and(partitions, sides), callouts);
+    }
+
+    public Extras with(Callout callout) {
+        return new Extras(hints, things, partitions, and(callouts, callout));
+    }
+
+    private static <T> List<T> and(List<T> some, T more) {
+        return Stream.concat(some.stream(), Stream.of(more)).toList();
+    }
+
+    /** The thing that is framed at this node; empty if there is none. */
+    String wrongAt(String node) {
+        return callouts.stream().filter(one -> one.isViolation() && one.about().equals(node))
+                .map(Callout::thing).findFirst().orElse("");
+    }
+}
