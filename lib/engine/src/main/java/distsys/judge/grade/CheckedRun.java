@@ -6,8 +6,12 @@ import distsys.run.Prints;
 import distsys.run.tape.Recording;
 import distsys.run.tape.Replay;
 import distsys.run.tape.Sources;
+import distsys.see.RunStory;
 import distsys.see.Shown;
 import distsys.see.SpaceTime;
+import distsys.see.StateTimeline;
+import distsys.see.Timeline;
+import distsys.see.cast.NamedValues;
 import distsys.see.touch.ChangeableView;
 import distsys.see.touch.Experiment;
 import distsys.see.touch.OfferedCalls;
@@ -134,17 +138,29 @@ final class CheckedRun implements Experiment {
     private View view() {
         List<Description.Mark> marks = isFailure() ? DecisiveStep.marks(finding, clues.overdue()) : List.of();
         Description look = answer.exercise.view();
-        View view = new View(finding.trace(), look.headed(title, look.subtitle(), marks));
-        if (!isFailure()) return view;
+        Description headed = look.headed(title, look.subtitle(), marks);
+        if (!isFailure()) return new View(finding.trace(), headed);
+        String[] values = NamedValues.in(finding.detail(), finding.trace());
+        View view = new View(finding.trace(), headed.following(values));
         boolean isAtEvent = clues.overdue() == null && (!finding.marked().isEmpty() || marks.isEmpty());
         view = view.explaining(new Evidence(answer.type().getSimpleName(), inheritedFields(), finding.shownHeadline(), isAtEvent,
                 clues.events(), clues.overdue(), callsInRun()));
         try {
             Shown chosen = answer.exercise.picture(finding.trace(), marks);
-            return chosen == null ? view : view.openingAs(chosen.html());
+            return chosen == null ? view : view.openingAs(following(chosen, values).html());
         } catch (IllegalArgumentException refused) {                // a picture may refuse an odd run; the diagram suits any
             return view;
         }
+    }
+
+    private static Shown following(Shown picture, String[] values) {
+        return values.length == 0 ? picture : switch (picture) {
+            case StateTimeline lanes -> lanes.follow(values);
+            case RunStory lanes -> lanes.follow(values);
+            case SpaceTime lanes -> lanes.follow(values);
+            case Timeline lanes -> lanes.follow(values);
+            default -> picture;
+        };
     }
 
     private Set<String> inheritedFields() {

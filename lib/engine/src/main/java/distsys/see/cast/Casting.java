@@ -40,8 +40,8 @@ public final class Casting {
     /** In a class of its own, so that {@link #NONE} can be made first. */
     private static final class Names {
         static final Pattern PERSON = Pattern.compile("(?i:ann|bob|cy|cai|cat|cem|dan|dee|eve"
-                + "|alice|carol|dave|buyer|customer|clerk|admin|operator|you)"
-                + "|c\\d+|(?i:client).*|(?i:user|reader|writer)\\d*");
+                + "|cleo|alice|carol|dave|buyer|customers?|clerk|admin|operator|you)"
+                + "|c\\d+|(?i:client).*|(?i:users?|reader|writer)-?\\d*");
         static final Pattern CLIENT = Pattern.compile(".*Client|Script|Asker|Customer");
         static final List<String> FIRST = List.of("Ann", "Bob");
     }

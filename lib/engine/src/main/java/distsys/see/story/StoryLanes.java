@@ -173,7 +173,7 @@ final class StoryLanes {
             for (Event e : scene.events()) {
                 if (e.kind() == Kind.LOG) quote(pointers, scene, of.quote(e));
                 if (e.kind() != Kind.FAIL || isExplained) continue;
-                pointers.point(place(scene), failure(Words.said(e.payload())), true, step(e.seq()));
+                pointers.point(place(scene), Words.failure(Words.said(e.payload())), true, step(e.seq()));
             }
         }
         for (Note note : of.options.notes()) {
@@ -194,13 +194,6 @@ final class StoryLanes {
         if (quote.isEmpty() || repeatsBand) return;
         boolean isLong = Sheet.LANES.width("lb", quote) > LONGEST_QUOTE;
         pointers.quote(place(scene), isLong ? Words.brief(quote) : quote);
-    }
-
-    /** What no longer holds; the title tells of all else that may have gone wrong. */
-    private static String failure(String sentence) {
-        int claim = sentence.lastIndexOf('“'), end = sentence.lastIndexOf("” no longer holds");
-        if (claim >= 0 && end > claim) return "fails: " + sentence.substring(claim + 1, end);
-        return sentence.contains("not written yet") ? "not written yet" : "fails";
     }
 
     /** The beginning of each stretch, and round times in long ones; of an explored run, the steps. */

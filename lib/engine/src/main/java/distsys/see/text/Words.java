@@ -215,4 +215,11 @@ public final class Words {
         String unit = b.substring(b.indexOf(' '));
         return (a.endsWith(unit) ? a.substring(0, a.length() - unit.length()) : a) + "–" + b;
     }
+
+    /** For a callout: what no longer holds; the title tells of all else that may have gone wrong. */
+    public static String failure(String sentence) {
+        int claim = sentence.lastIndexOf('“'), end = sentence.lastIndexOf("” no longer holds");
+        if (claim >= 0 && end > claim) return "fails: " + sentence.substring(claim + 1, end);
+        return sentence.contains("not written yet") ? "not written yet" : "fails";
+    }
 }

@@ -81,7 +81,7 @@ final class Architecture {
 
     private void number(Canvas canvas, int index, int x, int y) {
         Request.Number number = request.numbers.get(index);
-        Tone tone = number.isFault() ? ArchitectureFigure.tone(run, number.step) : Arrows.tone(run, number.flights.getFirst());
+        Tone tone = number.isFault() ? ArchitectureFigure.tone(run, number.step) : Arrows.ofLine(run, number.flights.getFirst());
         Arrows.number(canvas, index + 1, tone, x, y);
     }
 

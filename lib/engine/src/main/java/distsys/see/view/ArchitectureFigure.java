@@ -11,6 +11,7 @@ import distsys.see.canvas.Route.Point;
 import distsys.see.canvas.Tone;
 import distsys.see.cast.Bubble;
 import distsys.see.cast.BubbleRoom;
+import distsys.see.text.Words;
 import distsys.trace.Kind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -136,7 +137,8 @@ final class ArchitectureFigure {
         Step last = request.last;
         boolean isWrong = last == run.violation();
         if (last.node() != null && (isWrong || last.mark != null)) {
-            String words = last.mark == null || last.mark.label().isEmpty() ? "fails"
+            String words = last.mark == null || last.mark.label().isEmpty()
+                    ? Words.failure(last.sentence)
                     : last.mark.label().replaceFirst("[.:]$", "");
             callouts.add(new Extras.Callout(last.node().name(), "", words, isWrong));
         }

@@ -12,6 +12,7 @@ import distsys.see.cast.Cast;
 import distsys.see.text.Palette;
 import distsys.trace.TraceDetails.Loss;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,7 @@ final class Arrows {
 
     static final int RADIUS = 11;
     private static final int LONGEST_LABEL = 190, HEIGHT = 28;
-    private static final double[] PLACES = {0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.19, 0.81, 0.12, 0.88};
+    private static final List<Double> PLACES = List.of(0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.19, 0.81, 0.12, 0.88);
 
     /** A number with its label, which is after it or before it. */
     private record Tag(Box box, String label, boolean isNumberLast) {}
@@ -43,7 +44,7 @@ final class Arrows {
             labels.reserve(Box.around(way.at(way.before(isLost(flight) ? 0 : 5)), 6));
         });
         for (Flight flight : ways.keySet()) {
-            tags.put(flight, place(flight, labels));
+            tags.put(flight, place(flight, boxes.roomiest(flight), labels));
             labels.take(tags.get(flight).box());
         }
         pieces.values().stream().flatMap(List::stream).forEach(piece -> labels.avoid(piece.x1(), piece.y1(), piece.x2(), piece.y2()));
@@ -65,7 +66,8 @@ final class Arrows {
                 canvas.rectangle("plate", box.x(), box.y(), box.width(), HEIGHT, HEIGHT / 2);
                 canvas.text("key", box.x() + (tag.isNumberLast() ? 11 : 30), middle + 5, tag.label());
             }
-            number(canvas, request.numberOf(flight), tone(run, flight), box.x() + (tag.isNumberLast() ? box.width() - reach : reach), middle);
+            number(canvas, request.numberOf(flight), ofLine(run, flight), box.x() + (tag.isNumberLast() ? box.width() - reach : reach),
+                    middle);
         });
     }
 
@@ -80,12 +82,18 @@ final class Arrows {
         Cast.badge(canvas, tone, null, Integer.toString(number), x, y, RADIUS);
     }
 
+    /** On paper, only people and values colour a line; a candidate's or a leader's messages would compete with them. */
+    static Tone ofLine(Playback run, Flight flight) {
+        Tone tone = tone(run, flight);
+        return Tone.IDENTITIES.contains(tone) ? tone : Tone.REST;
+    }
+
     private boolean isLost(Flight flight) {
         return flight.loss != null && request.hasEnded(flight);
     }
 
     private void line(Canvas canvas, Flight flight, Wire way) {
-        canvas.open("m", tone(run, flight).key(), 0, 0, Map.of());
+        canvas.open("m", ofLine(run, flight).key(), 0, 0, Map.of());
         if (isLost(flight)) {
             way.draw(canvas, "lost");
             Cast.cross(canvas, way.to().x(), way.to().y());
@@ -107,16 +115,16 @@ final class Arrows {
     }
 
     /** The longest label that covers no other arrow; then one that covers at most one; then the number alone. */
-    private Tag place(Flight flight, Labels labels) {
+    private Tag place(Flight flight, double best, Labels labels) {
         String words = label(flight), late = words + " (overtaken)";
         boolean saysLate = request.overtaker(flight) != null && SHEET.width("key", late) <= LONGEST_LABEL;
         for (String label : List.of(saysLate ? late : SHEET.fit("key", words, LONGEST_LABEL), SHEET.fit("key", words, 84), "")) {
-            List<Tag> free = candidates(ways.get(flight), label).stream().filter(tag -> labels.free(tag.box())).toList();
+            List<Tag> free = candidates(ways.get(flight), best, label).stream().filter(tag -> labels.free(tag.box())).toList();
             for (int allowed = 0; allowed <= (label.isEmpty() ? ways.size() : 1); allowed++) {
                 for (Tag tag : free) if (covered(flight, tag.box()) <= allowed) return tag;
             }
         }
-        return candidates(ways.get(flight), "").getFirst();
+        return candidates(ways.get(flight), best, "").getFirst();
     }
 
     private long covered(Flight own, Box box) {
@@ -125,11 +133,11 @@ final class Arrows {
     }
 
     /** On a steep arrow it is the number that lies on the line. */
-    private static List<Tag> candidates(Wire way, String label) {
+    private static List<Tag> candidates(Wire way, double best, String label) {
         var tags = new ArrayList<Tag>();
         int height = label.isEmpty() ? 2 * RADIUS + 2 : HEIGHT, width = label.isEmpty() ? height : SHEET.width("key", label) + 41;
         boolean isSteep = Math.abs(way.to().y() - way.from().y()) > 2 * Math.abs(way.to().x() - way.from().x());
-        for (double place : PLACES) {
+        for (double place : PLACES.stream().sorted(Comparator.comparingDouble(one -> Math.abs(one - best))).toList()) {
             Point p = way.at(place);
             int top = p.y() - height / 2;
             if (!isSteep) tags.add(new Tag(new Box(p.x() - width / 2, top, width, height), label, false));

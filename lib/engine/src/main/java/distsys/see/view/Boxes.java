@@ -6,6 +6,7 @@ import distsys.see.canvas.Route.Point;
 import distsys.see.html.Sizes;
 import distsys.see.view.Piece.Align;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -24,7 +25,7 @@ final class Boxes {
     private static final int RADIUS = 40, SMALL_RADIUS = 27, BESIDE = 14, GAP = 26, PANEL = 16, PANEL_HEAD = 30;
     /** How far apart arrows between the same two nodes are: with labels on them, and with numbers. */
     private static final int LABELS_APART = 33, NUMBERS_APART = 25;
-    private static final int[] BENDS = {0, 30, -30, 60, -60, 95, -95, 135, -135, 175, -175};
+    private static final int[] BENDS = {0, 40, -40, 80, -80, 125, -125, 180, -180, 235, -235};
 
     /** A side of a node: toward the previous or next tier, or toward its neighbours in its own. */
     private enum Side { BACK, FORTH, BEFORE, AFTER }
@@ -71,7 +72,8 @@ final class Boxes {
 
     private Card card(NodeId node, Face face, String role, int most, Align align) {
         Card.Needs needs = Card.Needs.of(run.members, List.of(face));
-        return new Card(run, node, needs, role, needs.width(node.name(), role, 20, most), align);
+        String word = face.status() == Face.Status.ABSENT ? face.status().word : role;
+        return new Card(run, node, needs, word, needs.width(node.name(), word, 20, most), align);
     }
 
     private boolean talks(List<NodeId> tier) {
@@ -101,17 +103,32 @@ final class Boxes {
         // Two tiers need not be as far apart as the picture is wide.
         int inset = tiers.size() == 1 ? (to - from) / 2 : Math.max(0, (to - from - 460 * (tiers.size() - 1)) / 2);
         for (int i = 0; i < tiers.size(); i++) {
-            int x = from + inset + (tiers.size() == 1 ? 0 : i * (to - from - 2 * inset) / (tiers.size() - 1)), count = tiers.get(i).size();
-            int spare = count == 1 ? 0 : Math.min(90, (tallest - extents.get(i).height()) / (count - 1));
-            int y = -(columns.get(i).get(tiers.get(i).getLast()).y() + spare * (count - 1)) / 2;
-            for (var entry : columns.get(i).entrySet()) {
-                Seat seat = entry.getValue();
-                Box words = new Box(x + seat.words().x(), y + seat.words().y(), seat.words().width(), seat.words().height());
-                seats.put(entry.getKey(), new Seat(x, y + seat.y(), seat.radius(), seat.card(), words));
-                y += spare;
+            int x = from + inset + (tiers.size() == 1 ? 0 : i * (to - from - 2 * inset) / (tiers.size() - 1));
+            int[] rows = rows(columns, tiers.get(i).size(), tallest);
+            for (int k = 0; k < rows.length; k++) {
+                Seat seat = columns.get(i).get(tiers.get(i).get(k));
+                Box words = new Box(x + seat.words().x(), rows[k] - seat.y() + seat.words().y(), seat.card().width, seat.card().height);
+                seats.put(tiers.get(i).get(k), new Seat(x, rows[k], seat.radius(), seat.card(), words));
             }
             if (isPanel(i)) addPanel(tiers.get(i));
         }
+    }
+
+    /** The middles of the nodes of every tier that has so many. Such tiers line up, since their rows often mean something. */
+    private static int[] rows(List<Map<NodeId, Seat>> columns, int count, int tallest) {
+        int[] rows = new int[count];
+        List<List<Seat>> alike = columns.stream().filter(column -> column.size() == count).map(c -> List.copyOf(c.values())).toList();
+        int height = alike.stream().mapToInt(column -> Seating.around(column.stream().map(Seat::whole).toList()).height()).max().orElse(0);
+        for (int k = 1; k < count; k++) {
+            for (List<Seat> column : alike) rows[k] = Math.max(rows[k], column.get(k).y() - column.get(k - 1).y());
+            rows[k] += rows[k - 1] + Math.min(90, (tallest - height) / (count - 1));
+        }
+        return Arrays.stream(rows).map(y -> y - rows[count - 1] / 2).toArray();
+    }
+
+    /** The most arrows that one side of a node has. */
+    private int busiest(NodeId node) {
+        return Math.max(ends(node, Side.BACK).size(), ends(node, Side.FORTH).size());
     }
 
     /** With its first node at the origin. */
@@ -121,11 +138,16 @@ final class Boxes {
         boolean isPanel = isPanel(index);
         int radius = isPanel ? SMALL_RADIUS + 3 : tiers.get(index).size() > 3 ? 32 : RADIUS, bottom = 0;
         int most = align == Align.MIDDLE ? Math.min(210, width / tiers.size() - 10) : tiers.size() <= 2 ? 230 : 180;
+        NodeId previous = null;
         for (NodeId node : tiers.get(index)) {
             Card card = card(node, faces.get(node), isPanel ? "" : run.members.ownRole(node), most, align);
             int between = ends(node, Side.BEFORE).size(), above = align == Align.MIDDLE ? radius : Math.max(radius, card.height / 2);
             int gap = between > 0 ? 60 + 30 * between : isPanel ? 12 : GAP + (run.members.regions().isEmpty() ? 0 : 28);
             int y = column.isEmpty() ? 0 : bottom + gap + (run.members.extras.partitions().isEmpty() ? 0 : 36) + above;
+            if (previous != null) {
+                y = Math.max(y, column.get(previous).y() + Math.min(12, busiest(previous) + busiest(node)) * LABELS_APART / 2 + GAP);
+            }
+            previous = node;
             Box words = switch (align) {
                 case LEFT -> new Box(radius + BESIDE, y - card.height / 2, card.width, card.height);
                 case RIGHT -> new Box(-radius - BESIDE - card.width, y - card.height / 2, card.width, card.height);
@@ -220,12 +242,30 @@ final class Boxes {
         int centre = alike.stream().mapToInt(end -> offset(end, a) + offset(end, b)).sum() / alike.size();
         int lacking = wanted - (offset(arrow, a) + offset(arrow, b) - centre) / 2, bulge = lacking * wanted > 0 ? lacking : 0;
         int outwards = side != side(b, a) ? 0 : (side == Side.FORTH ? 1 : -1) * (90 + Math.abs(wanted) * 2);
+        // Toward a node that talks to others too, they have to close ranks early.
+        int first = bulge * 4 / 3, second = first;
+        if (isWide && isShared(arrow, a) != isShared(arrow, b)) {
+            NodeId own = isShared(arrow, a) ? b : a;
+            int wide = Math.abs(wanted) > Math.abs(offset(arrow, own)) ? 2 * (wanted - offset(arrow, own)) + wanted / 4 : 0;
+            first = own.equals(a) ? wide : offset(arrow, a);
+            second = own.equals(b) ? wide : offset(arrow, b);
+        }
         List<Box> obstacles = seats.entrySet().stream().filter(seat -> !seat.getKey().equals(a) && !seat.getKey().equals(b))
                 .map(seat -> seat.getValue().whole().grown(12, 16)).toList();
         for (int bend : BENDS) {
-            Wire way = Wire.between(port(arrow, a), port(arrow, b), isUpright(side), bulge + bend, outwards);
+            Wire way = Wire.between(port(arrow, a), port(arrow, b), isUpright(side), first + bend, second + bend, outwards);
             if (!way.hits(obstacles) && way.at(0.5).x() >= left + 12 && way.at(0.5).x() <= left + width - 12) return way;
         }
-        return Wire.between(port(arrow, a), port(arrow, b), isUpright(side), bulge, outwards);
+        return Wire.between(port(arrow, a), port(arrow, b), isUpright(side), first, second, outwards);
+    }
+
+    /** Whether arrows from other nodes end on the same side of this one. */
+    private boolean isShared(Flight arrow, NodeId node) {
+        return ends(node, side(node, other(arrow, node))).stream().anyMatch(end -> !other(end, node).equals(other(arrow, node)));
+    }
+
+    /** The place on an arrow, from 0 to 1, that is likely to have the most room for a label. */
+    double roomiest(Flight arrow) {
+        return 0.5 + (isShared(arrow, arrow.from()) ? 0.16 : 0) - (isShared(arrow, arrow.to()) ? 0.16 : 0);
     }
 }

@@ -58,7 +58,8 @@ final class Card {
                 for (Face.Line line : face.rows()) {
                     Things things = mayHaveThings && line.label().isEmpty() ? Things.of(line.value(), members, "", 0, Align.LEFT) : null;
                     hasThings |= things != null;
-                    row = Math.max(row, things != null ? things.needs() : width.apply(line.label()) + width.apply(line.value()) + 6);
+                    String value = line.value().isEmpty() ? "–" : line.value();
+                    row = Math.max(row, things != null ? things.needs() : width.apply(line.label()) + width.apply(value) + 6);
                 }
                 if (face.log() == null) continue;
                 entries = Math.max(entries, face.log().total());
@@ -106,8 +107,8 @@ final class Card {
             slots.add(new Slot(0, y + (needs.hasThings() ? 3 : 0), fields.rows().get(i), face -> row(node, face.row(index))));
             y += needs.hasThings() ? STRIP + 3 : LINE;
         }
-        if (needs.entries() >= 0) strip(needs, fields.log(), y + 1);
-        height = y + (needs.entries() >= 0 ? STRIP + 1 : 0);
+        if (needs.entries() > 0) strip(needs, fields.log(), y + 1);
+        height = y + (needs.entries() > 0 ? STRIP + 1 : 0);
     }
 
     private Piece row(NodeId node, Face.Line line) {
@@ -157,7 +158,8 @@ final class Card {
     static Piece.Disc disc(Playback run, NodeId node, Face face, int radius) {
         Casting casting = run.members.casting;
         boolean isUp = face.status() == Status.UP;
-        boolean leads = isUp && (face.word().isEmpty() ? casting.leads(node.name()) : Palette.isLeader(face.word()));
+        boolean isCalledSo = casting.leads(node.name()) || Palette.isLeader(run.members.role(node).replaceFirst(" of .*", ""));
+        boolean leads = isUp && (face.word().isEmpty() ? isCalledSo : Palette.isLeader(face.word()));
         Tone tone = leads ? Tone.LEAD : isUp && casting.isPerson(node.name()) ? casting.tone(node.name()) : tone(run, face);
         return new Piece.Disc(casting.body(node.name()), tone, radius, face.status(), leads);
     }

@@ -73,4 +73,10 @@ public record Description(String title, String subtitle, Cards cards, Messages m
     public Description headed(String otherTitle, String otherSubtitle, List<Mark> otherMarks) {
         return new Description(otherTitle, otherSubtitle, cards, messages, places, focus, otherMarks, extras);
     }
+
+    /** The same with these values in the identity colours; unchanged if there are none. */
+    public Description following(String... values) {
+        Extras more = values.length == 0 ? extras : extras.with(extras.hints().following(values));
+        return new Description(title, subtitle, cards, messages, places, focus, marks, more);
+    }
 }

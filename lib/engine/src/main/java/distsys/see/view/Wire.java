@@ -17,15 +17,19 @@ record Wire(Point from, Point first, Point second, Point to) {
      * Leaves and arrives in the same direction.
      *
      * @param isUpright whether that is up or down
-     * @param bulge     how far its middle is moved to the right, or down, in pixels
+     * @param early     how far its first control point is moved right, or down, in pixels
+     * @param late      the same for its second
      * @param outwards  how far it first runs on, if both its ends are on one side of their nodes
      */
-    static Wire between(Point from, Point to, boolean isUpright, int bulge, int outwards) {
-        int dx = isUpright ? 0 : (to.x() - from.x()) * 9 / 20;
-        int dy = isUpright ? (to.y() - from.y()) * 9 / 20 : 0, aside = bulge * 4 / 3;
-        int x = isUpright ? aside : outwards, y = isUpright ? outwards : aside;
-        return new Wire(from, new Point(from.x() + dx + x, from.y() + dy + y),
-                new Point(to.x() - dx + x, to.y() - dy + y), to);
+    static Wire between(Point from, Point to, boolean isUpright, int early, int late,
+                        int outwards) {
+        int on = (isUpright ? to.y() - from.y() : to.x() - from.x()) * 9 / 20;
+        return new Wire(from, moved(from, isUpright, outwards + on, early),
+                moved(to, isUpright, outwards - on, late), to);
+    }
+
+    private static Point moved(Point p, boolean isUpright, int along, int aside) {
+        return new Point(p.x() + (isUpright ? aside : along), p.y() + (isUpright ? along : aside));
     }
 
     Point at(double t) {
