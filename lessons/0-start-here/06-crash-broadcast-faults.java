@@ -784,9 +784,9 @@ grade("06-steadfast", Steadfast.class)
 
 // %% [markdown]
 // **Incident.** Someone recorded a run and sent you the trace. From 1 s to 3.4 s, a partition separates n0 and n1 from n2 and n3. (The
-// picture leaves out the quiet first second. Where events are crowded together, zoom in or step through them.) At the end, one value has
-// still not reached every node. Which value is it? *Which event* ends all attempts to send it? Give the event's number, which appears when
-// you step to it. And which of these bugs does the program have?
+// picture leaves out the quiet first second. Where events are crowded together, step through them, or zoom in under **Inspect**.)
+// At the end, one value has still not reached every node. Which value is it? *Which event* ends all attempts to send it? Give the event's
+// number, which **Inspect** shows when you step to it. And which of these bugs does the program have?
 //
 // - `acknowledgement-lost`: an acknowledgement was lost in the partition and is never repeated
 // - `acknowledged-on-send`: a value counts as acknowledged as soon as it is sent

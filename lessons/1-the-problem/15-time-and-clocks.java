@@ -591,7 +591,8 @@ chart("How often a smaller stamp really means “happened before”")
 // What did your clock do? Three processes work at different speeds and send each other `Hello` messages. Each message's stamp is shown in
 // brackets. The field `clock` shows the stamp that the clock class returned most recently. The seed is derived from a name, so every
 // learner gets a different run, with different answers. Here is the run for a learner called Ada, with the class `Lamport`. Step
-// through it and answer the three questions before you read the answers below. If a label is missing or has no stamp, zoom in with **+**.
+// through it and answer the three questions before you read the answers below. If a label is missing or has no stamp, open
+// **Inspect** and zoom in with **+**.
 
 // %%
 questions("15-lamport-clock", Lamport.class, "Ada")

@@ -18,7 +18,7 @@ draw(cluster(4, () -> (General) new General(RETREAT, Map.of("commander to L1", A
     @Override void accept(Order order) { values.putIfAbsent(commander(), order); }
     @Override void decide() { decision = values.get(commander()); }
 }).names("commander", "L1", "L2", "L3").latency(constant(ms(5))).run()).title("One lie, and L1 attacks alone")
-        .subtitle("red: the traitor and his lie")
+        .subtitle("violet: the traitor and his lie")
 
 // %% [markdown]
 // Each row is a general, and time runs to the right. No node crashed and no message was lost, yet the army is split. The same can happen
@@ -179,7 +179,7 @@ List<Order> decisions(Run<General> run) {
 String words(Collection<Order> orders) { return orders.stream().map(Order::name).collect(Collectors.joining(", ")).toLowerCase(); }
 boolean agree(List<Order> decisions) { return Set.copyOf(decisions).size() < 2; }
 distsys.see.StateTimeline draw(Run<General> run) {
-    var bars = run.timeline().between(ms(0), ms(19)).subtitle("red: traitors and lies; only relays to L1 are drawn")
+    var bars = run.timeline().between(ms(0), ms(19)).subtitle("violet: traitors and lies; only relays to L1 are drawn")
             .title("The loyal lieutenants decide: " + words(decisions(run)));
     Duration allHeard = ms(run.sent("Relay") == 0 ? 5 : 10);
     for (General general : run.nodes()) {
@@ -188,7 +188,7 @@ distsys.see.StateTimeline draw(Run<General> run) {
         else bars = bars.bar(name, allHeard, ms(14), "has " + words(general.values.values()))
                 .bar(name, ms(14), ms(19), general.decision == ATTACK ? "attacks" : "retreats");
     }
-    return bars.tone("harm", "traitor", "lie").tone("work", "has", "loyal").tone("good", "attacks").messages(e -> {
+    return bars.tone("fault", "traitor", "lie").tone("work", "has", "loyal").tone("good", "attacks").messages(e -> {
         if (e.type().equals("Relay") && e.to().index() != 1) return "";
         General sender = run.node(e.from().index());
         Order said = e.payload().contains("ATTACK") ? ATTACK : RETREAT;

@@ -119,6 +119,7 @@ sketch("The master knows where the chunks are; the chunkservers hold the data", 
         .arrow("master", "client", "D: cs2 cs3 cs4", "The master returns the chunk’s handle and locations, which the client caches.")
         .arrow("client", "cs2", "D, from 8 MB", "The client asks one replica for the bytes.")
         .arrow("cs2", "client", "data", "The chunkserver sends them directly to the client.")
+        .things("A B C D").follow("D").data("data").mark("data", "Not via the master")
 
 // %% [markdown]
 // This client wants to read at *offset* 200 MB, counted from the start of the file. Since 200 = 3 × 64 + 8, it asks the master for chunk
@@ -365,7 +366,8 @@ blocks(twoPrimaries).title("Whose record is at offset 1?")
 // %% jupyter={"source_hidden": true}
 // Drawing: who holds a lease, and when
 Object leaseBars(Run<?> run) {
-    var bars = run.timeline().rows("cs1", "cs2").timer("Over", "holds the lease").title("Who may act as the primary, and when?");
+    var bars = run.timeline().rows("cs1", "cs2").timer("Over", "holds the lease").tone("work", "holds")
+            .title("Who may act as the primary, and when?");
     for (var e : run.trace().ofKind(Kind.SEND)) {
         if (e.type().equals("Failed")) return bars.mark(other -> other.seq() == e.seq(), e.node() + " refuses " + e.to() + "'s record");
     }

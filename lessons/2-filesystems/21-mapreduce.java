@@ -178,7 +178,7 @@ String listed(List<? extends Pair<?>> pairs) {
     var drawing = sketch("The shuffle moves " + loads.getSum() + " pairs, and the busiest reduce task gets " + loads.getMax(),
             IntStream.range(0, input.size()).mapToObj(m -> "map" + m).collect(Collectors.joining(" ")),
             IntStream.range(0, parts).mapToObj(r -> "reduce" + r).collect(Collectors.joining(" ")))
-            .subtitle("a map task’s box shows its input, and a reduce task’s box shows its output");
+            .subtitle("beside a map task is its input, and beside a reduce task its output");
     for (int m = 0; m < input.size(); m++) {
         for (int r = 0; r < parts; r++) {
             String pairs = listed(regions.get(m).get(r));

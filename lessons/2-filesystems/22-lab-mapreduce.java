@@ -62,7 +62,7 @@ distsys.see.StateTimeline lanes(Run<?> run, Duration until) {
         long stop = report.map(e -> e.time()).orElse(Math.min(crash, until.toNanos()));
         lanes = lanes.bar(given.node().name(), Duration.ofNanos(given.time()), Duration.ofNanos(stop), fate + task);
     }
-    return lanes.tone("work", "map", "reduce").tone("harm", "lost", "failed").tone("good", "redo").title(outcome(run))
+    return lanes.tone("work", "map", "reduce").tone("fault", "lost", "failed").tone("good", "redo").title(outcome(run))
             .subtitle("a sort with six map tasks and three reduce tasks; each bar starts when its worker receives the task");
 }
 distsys.see.StateTimeline picture(Run<?> run) { return lanes(run, shownUntil(run)).rows("w1", "w2", "w3"); }
@@ -440,7 +440,7 @@ grade("22-master", MyMaster.class)
 // Recorded: w1 restarts, and w3 is wrongly declared dead
 var returned = job(MyMaster::new, restart(w1, 10), new Fault.Cut(seconds(3), seconds(28), List.of(0), List.of(w3), false));
 assert isRight(returned) && returned.sent("MapTask") == 9 : returned.sent("MapTask");
-picture(returned).bar("w3", seconds(3), seconds(28), "cut off from the master").tone("wait", "cut")
+picture(returned).bar("w3", seconds(3), seconds(28), "cut off from the master").tone("fault", "cut")
         .mark(e -> e.kind() == distsys.trace.Kind.FIRE && e.type().equals("Silent"), "w3 is declared dead")
         .title("w1 restarts and w3 is cut off, but both get tasks again")
 

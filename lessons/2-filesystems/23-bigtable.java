@@ -108,7 +108,7 @@ Played play(Supplier<Blank> server, String... steps) {
             from = to;
         }
     }
-    return new Played(correct, bars.rows(lanes.toArray(String[]::new)).tone("harm", "lost").tone("down", "crashed")
+    return new Played(correct, bars.rows(lanes.toArray(String[]::new)).tone("harm", "lost").tone("fault", "crashed")
             .title(shop(server).run().node(0).getClass().getSimpleName()
                     + (correct ? ": every read is right" : ": Ann gets a wrong answer"))
             .subtitle("amber: what is stored after each step"));

@@ -20,7 +20,7 @@ lesson("24-after-gfs", "0.1")
 tasks(oneMaster).title("With small files, each task spends two thirds of its time waiting")
 
 // %% [markdown]
-// Each row is a task. It reads a file (green), and then waits (red) for the master to say where the next one is. No machine has failed,
+// Each row is a task. It reads a file (green), and then waits (amber) for the master to say where the next one is. No machine has failed,
 // and the network is mostly idle.
 //
 // Google outgrew its own designs in much the same way. We will remove two obstacles between a changed page and the search results: first
@@ -87,7 +87,7 @@ distsys.see.StateTimeline tasks(Run<Node<?>> run) {
         if (span.node().index() % 22 == 21 && span.from().compareTo(ms(75)) < 0)
             picture = picture.bar("task " + (span.node().index() / 22 + 1), span.from(), Collections.min(List.of(span.to(), ms(75))),
                     span.get("state").replace("\"", ""));
-    return picture.rows("task 1", "task 2", "task 3", "task 4").tone("harm", "waits").tone("good", "reads")
+    return picture.rows("task 1", "task 2", "task 3", "task 4").tone("wait", "waits").tone("good", "reads")
             .between(ms(25), ms(75)).subtitle("4 of 100 tasks; the whole job reads %.1f GB/s".formatted(rate(run)));
 }
 
@@ -172,7 +172,7 @@ var bySplitting = job(splits + 1, 1, ranges::masterOf);
 tasks(bySplitting).title("The same job with " + (splits + 1) + " ranges")
 
 // %% [markdown]
-// Compare this with the opening picture: the red has almost gone. All three cuts are inside `pages/`, where the work is. Four masters can
+// Compare this with the opening picture: the waiting has almost gone. All three cuts are inside `pages/`, where the work is. Four masters can
 // answer 16,000 requests a second, and the tasks need at most 12,500. Our model makes a split look free, though. A real system must hand
 // the range over, and clients must find its new server.
 //
@@ -264,7 +264,7 @@ cluster(1, () -> new MetadataMaster(0)).run().timeline()
         .bar("MapReduce", seconds(1_200), seconds(2_400), "run 2 reads them all again: 20 min")
         .bar("Ann’s edit", seconds(600), seconds(2_400), "crawled, but not in the index: 30 min")
         .bar("Ann’s edit", seconds(2_400), seconds(3_000), "in the index")
-        .tone("work", "run").tone("harm", "crawled").tone("good", "in the")
+        .tone("work", "run").tone("wait", "crawled").tone("good", "in the")
         .rows("MapReduce", "Ann’s edit").between(ms(0), seconds(3_000))
         .title("Ann’s edit is too late for run 1, and must wait until run 2 ends").subtitle("a sketch")
 

@@ -174,7 +174,7 @@ String ending(Run<?> run) {
     var values = valuesIn(run);
     return values.size() == 1 ? "At the end, every site holds “" + values.getFirst() + "”" : "At the end, the sites disagree: " + values;
 }
-Shown held(Run<?> run) { return run.timeline("value").title(ending(run)); }
+Shown held(Run<?> run) { return run.timeline("value").follow("tea", "coffee").title(ending(run)); }
 
 // %%
 Run<?> twoWrites(int seed) {
@@ -596,7 +596,7 @@ sketch("One update reaches B by push, and C by pull", "client", "A B C")
 // %% jupyter={"source_hidden": true}
 // Helper: exchanges(run) draws the pushes and pulls
 ClusterView exchanges(Run<?> run) {
-    return run.view().colour("value").rows().timers("Round").routine("Call none").title(ending(run))
+    return run.view().colour("value").rows().timers("Round").routine("Call none").follow("tea", "coffee").title(ending(run))
             .label("Call none", "Call").label("Call", "push {value}").label("Reply", "pull {value}").label("Write", "write {value}")
             .note("Write", "The client writes {value} at one site.").note("Call none", "A site with no value calls a random partner.")
             .note("Call", "A site offers {value} to a random partner.").note("Reply", "A site that called gets {value} in the reply.");

@@ -41,7 +41,7 @@ distsys.see.StateTimeline bars(Run<Party> run) {
     var bars = run.timeline().rows("bankA", "shop", "bankB").states("{finished?committed:aborted}")
             .afterSending("Prepare", "collects votes").afterSending("Vote", "{yes?in doubt:voted no}")
             .message("Prepare", "prepare").message("Vote", "{yes?yes:no}").message("Decision", "{commit?commit:abort}")
-            .message("Question", "decided?").tone("good", "committed").tone("harm", "aborted").tone("wait", "in doubt").title(ending(run));
+            .message("Question", "decided?").title(ending(run));
     if (!torn(run.nodes())) return bars;
     return bars.violation(e -> e.kind() == Kind.LOG && e.payload().contains(Party.ABORTS), "one aborts, although others commit");
 }

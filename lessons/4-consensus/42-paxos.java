@@ -34,7 +34,7 @@ class PlainVote extends Node<Object> {
 }
 cluster(5, PlainVote::new).names("P", "A", "B", "C", "Q").latency(constant(ms(5))).run().timeline()
         .states("{winner} has won | {vote}").message("Ask", "{drink}?").message("Yes", "yes")
-        .tone("good", "tea").tone("wait", "coffee").between(ms(0), ms(40))
+        .follow("tea", "coffee").between(ms(0), ms(40))
         .violation(e -> e.kind() == Kind.LOG && e.payload().contains("coffee"), "a second winner")
         .title("Tea wins a majority, and so does coffee").subtitle("P reaches A and B; Q reaches B and C")
 
@@ -380,7 +380,7 @@ Set<String> chosenValues(List<? extends Node<?>> nodes) {
 StateTimeline bars(Run<Node<?>> run) {
     return run.timeline().rows("P", "B", "Q").states("{learned} learned | {vote.value}").afterSending("Promise", "promised {ballot}")
             .message("Prepare", "prepare {ballot}").message("Accept", "{proposal.value}?")
-            .message("Accepted", "accepted").tone("good", "tea").tone("wait", "coffee")
+            .message("Accepted", "accepted").follow("tea", "coffee")
             .title("Chosen: " + String.join(" and ", chosenValues(run.nodes()))).subtitle("Promise messages are not drawn");
 }
 List<String> learnedValues(Run<Node<?>> run) {

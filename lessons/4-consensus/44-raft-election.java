@@ -539,8 +539,8 @@ search(Forgetful::new).verdict()
 // This is a shortest run that goes wrong. The two majorities still overlap, in n1. But n1 votes for n0 (arrow 2), crashes and forgets that
 // vote (5 and 6), and then votes for n2 (arrow 7).
 //
-// Press **Code** to watch it happen line by line. Step back to that server's second vote and click `votedFor` on its card, the box that
-// lists its fields: you get every line that wrote the field, and the crash that erased it.
+// Press **Code** to watch it happen line by line. Step back to that server's second vote and click `votedFor` among the fields
+// beside it: you get every line that wrote the field, and the crash that erased it.
 
 // %% [markdown]
 // ### Write down the algorithm

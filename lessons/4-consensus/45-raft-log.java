@@ -347,16 +347,18 @@ record Strip(String name, List<Integer> terms, int framed, String note) {
     }
     String term(int index) { return index <= terms.size() ? "" + terms.get(index - 1) : " "; }
     String html(int width) {
-        String[] colours = {"#fbd5d0", "#cfe8d5", "#ffe9a8", "#cfe3f7", "#f7d3ea", "#ffd6ad", "#dcd6f7", "#c9efef"};
-        var row = new StringBuilder(cell("#fff", "font-weight:600", name));
+        String[] tints = {"rest", "id1", "id2", "id3"};
+        var row = new StringBuilder(cell("paper", "font-weight:600", name));
         for (int i = 1; i <= width; i++) {
-            String border = i == framed ? "2px solid #1f2430" : i <= terms.size() ? "1px solid #8a919e" : "0";
-            row.append(cell(i <= terms.size() ? colours[terms.get(i - 1) % 8] : "#fff", "text-align:center;border:" + border, term(i)));
+            String border = i == framed ? "2px solid" : "0";
+            String colour = i <= terms.size() ? tints[terms.get(i - 1) % 4] + "-tint" : "paper";
+            row.append(cell(colour, "text-align:center;border-radius:6px;border:" + border, term(i)));
         }
-        return "<tr style='background:#fff;color:#1f2430'>" + row + cell("#fff", "white-space:nowrap", note) + "</tr>";
+        return "<tr style='background:none;color:inherit'>" + row + cell("paper", "white-space:nowrap", note) + "</tr>";
     }
-    static String cell(String colour, String style, String text) {
-        return "<td style='background:%s;color:#1f2430;border:0;padding:2px 8px;text-align:left;%s'>%s</td>".formatted(colour, style, text);
+    static String cell(String token, String style, String text) {
+        return "<td style='background:%s;color:%s;border:0;padding:2px 8px;text-align:left;%s'>%s</td>"
+                .formatted(distsys.see.Card.colour(token), distsys.see.Card.colour("ink"), style, text);
     }
 }
 
@@ -366,11 +368,11 @@ record Panel(String caption, List<Strip> rows) {
     int width() { return rows.stream().mapToInt(r -> Math.max(r.terms().size(), r.framed())).max().orElse(0); }
     String text() { return caption + "\n" + rows.stream().map(r -> r.text(width())).collect(Collectors.joining("\n")); }
     String html() {
-        String indices = IntStream.rangeClosed(1, width()).mapToObj(i -> Strip.cell("#fff", "font-size:11px;text-align:center", "" + i))
+        String indices = IntStream.rangeClosed(1, width()).mapToObj(i -> Strip.cell("paper", "font-size:12px;text-align:center", "" + i))
                 .collect(Collectors.joining());
         return "<div style='max-width:100%;overflow-x:auto' tabindex='0'><b>" + caption + "</b><table style='border-collapse:separate;"
-                + "border-spacing:2px;table-layout:auto;margin:0;font-size:14px'><tr style='background:#fff;color:#1f2430'>"
-                + Strip.cell("#fff", "font-size:11px", "index") + indices + "</tr>"
+                + "border-spacing:2px;table-layout:auto;margin:0;font-size:14px'><tr style='background:none;color:inherit'>"
+                + Strip.cell("paper", "font-size:12px", "index") + indices + "</tr>"
                 + rows.stream().map(r -> r.html(width())).collect(Collectors.joining()) + "</table></div>";
     }
 }

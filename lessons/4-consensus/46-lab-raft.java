@@ -764,7 +764,7 @@ Cluster<?> allDown(Duration from, Duration length) {
 RunStory outcome(Run<?> run) {
     if (run.failed() || run.sent("Noted") == 0) return run.story();
     return run.story().title("The notes that each server has applied since the power cut").logs("notes").marks().show("Noted")
-            .hide("AppendEntries", "Appended", "RequestVote", "Vote").withoutNumbers().quotes(q -> "");
+            .hide("AppendEntries", "Appended", "RequestVote", "Vote").withoutNumbers().quotes(q -> "").follow("tea", "coffee");
 }
 
 // %%
@@ -986,7 +986,7 @@ RunStory notes(Run<?> run) {
     var lost = run.trace().ofKind(Kind.DROP).stream().flatMap(e -> Stream.of(e.seq(), e.cause())).collect(Collectors.toSet());
     var story = run.spaceTime().without(e -> lost.contains(e.seq())).story().between(ms(390), seconds(2)).show("Noted").logs("notes")
             .colour("leads").naming("leads", "leader").naming("not leads", "follower").withoutNumbers().quotes(q -> "")
-            .marks().subtitle("lost messages are not drawn; the boxes below are the notes that each server has applied");
+            .marks().follow("tea", "coffee").subtitle("lost messages are not drawn; a lane ends with the notes that its server applied");
     if (run.failed()) story = story.relabel("disagreement");
     var promise = run.trace().ofKind(Kind.DELIVER).stream().filter(e -> e.type().equals("Noted")).findFirst();
     if (promise.isPresent()) story = story.mark(promise.get().seq(), "Ann is told: saved");
@@ -1120,7 +1120,7 @@ score("Plausible", day(Plausible::new, s -> s.leads)) + "\n"
 
 // %% [markdown]
 // And here are your five servers with Ann as a client. A second rule is checked, too: *of any two lists of notes, one is a prefix of the
-// other*. Your logs are shown side by side below the slider, provided that each log is a list of records with a numeric field `term`.
+// other*. Your logs are shown side by side below the lanes, provided that each log is a list of records with a numeric field `term`.
 
 // %%
 var logs = five.always("one order of notes", servers -> sameOrder(servers))

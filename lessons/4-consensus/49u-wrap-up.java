@@ -91,7 +91,7 @@ distsys.see.Shown draw(List<Decided> outcomes, Duration end) {
         lanes = lanes.bar(d.protocol(), ms(0), d.at(), "undecided");
         if (d.at().compareTo(end) < 0) lanes = lanes.bar(d.protocol(), d.at(), end, d.what() + " at " + d.at().toMillis() + " ms");
     }
-    return lanes.tone("wait", "undecided").tone("good", "committed").tone("good", "chosen").tone("harm", "aborted").between(ms(0), end)
+    return lanes.tone("wait", "undecided").tone("good", "committed").tone("good", "chosen").tone("down", "aborted").between(ms(0), end)
             .title("When does each protocol reach its decision?").subtitle("five nodes each, with the same crashes");
 }
 

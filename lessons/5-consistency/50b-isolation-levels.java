@@ -114,7 +114,7 @@ var audit = Story.of("""
 dependencies(audit, Model.SERIALIZABLE)
 
 // %% [markdown]
-// Follow the two orange arrows; the blue ones only say that the bank's setup comes first. Bob saw Ann's b, so he comes after her: `wr(b)`.
+// Follow the two red arrows; the grey ones only say that the bank's setup comes first. Bob saw Ann's b, so he comes after her: `wr(b)`.
 // He missed her a, so he comes before her: `rw(a)`. That is a cycle, and indeed his total of 110 never existed. This anomaly is **read
 // skew**: seeing one key from before another transaction's commit, and one from after it. *Try it:* let Bob read 50 from b, and the cycle
 // is gone.

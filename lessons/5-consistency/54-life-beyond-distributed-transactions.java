@@ -245,7 +245,7 @@ grade("54-stock", MyStock.class)
 // %% jupyter={"source_hidden": true}
 // Drawing: the outbox repeats a request, and the receiver recognizes it
 sketch("The request arrives twice, and takes effect once", "order-7", "tables")
-        .subtitle("a sketch; each box shows what that entity has committed before arrow 3")
+        .subtitle("a sketch; beside each entity is what it has committed before arrow 3")
         .holds("order-7", "outbox: Reserve 3").holds("tables", "17 free; order-7: Reserved")
         .arrow("order-7", "tables", "Reserve 3, ID order-7", "One transaction at the stock sets three aside and records the ID.")
         .lostArrow("tables", "order-7", "Reserved", "This response would have acknowledged the request.")

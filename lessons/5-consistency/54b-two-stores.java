@@ -62,8 +62,8 @@ String prices(Run<?> run) {
     return database == index ? "Both stores end at " + index : "The database ends at " + database + ", but the index at " + index;
 }
 StateTimeline stores(Run<?> run) {
-    return run.timeline().states("price {price}").message("Put", "set {price}").tone("work", "price 12", "set 12")
-            .tone("wait", "price 10", "set 10").title(prices(run));
+    return run.timeline().states("price {price}").message("Put", "set {price}").follow("12", "10")
+            .title(prices(run));
 }
 
 // %% [markdown]
@@ -168,7 +168,7 @@ stores(halfDone).rows("database", "Ann", "index")
 sketch("One write, and the index follows the database's log", "web", "database relay index")
         .role("web", "web server").role("database", "system of record").role("index", "derived data")
         .holds("database", "log: 10, 12").holds("relay", "done: 1").holds("index", "10, from position 1")
-        .subtitle("a sketch; each box shows its state after arrow 1")
+        .subtitle("a sketch; each node is shown in its state after arrow 1")
         .arrow("web", "database", "Put 12", "The database appends the change to its log and syncs. That is the commit.")
         .arrow("database", "web", "Ok", "The web server is finished. It never talks to the index.")
         .arrow("relay", "database", "Fetch 2", "The relay asks for the first position that has not been acknowledged.")

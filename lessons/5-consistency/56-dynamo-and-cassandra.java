@@ -17,9 +17,9 @@ lesson("56-dynamo-and-cassandra", "0.1")
 // %% jupyter={"source_hidden": true}
 // Drawing: a cart forks, and is merged again
 sketch("Ann removes a book from her cart, and it comes back", "before", "phone laptop", "after")
-        .subtitle("each box is a version of the cart; the phone and the laptop are on different sides of a partition")
-        .holds("before", "one cart").holds("phone", "through server A").holds("laptop", "through server B").holds("after", "merged cart")
-        .role("before", "book").role("phone", "empty").role("laptop", "book, lamp").role("after", "book (!), lamp")
+        .role("before", "one cart").role("phone", "through server A").role("laptop", "through server B").role("after", "merged cart")
+        .holds("before", "book").holds("phone", "empty").holds("laptop after", "book, lamp").subtitle("")
+        .follow("book", "lamp").icon("before after", "cart").partition("phone", "laptop").violation("after", "book", "The book is back")
         .arrow("before", "phone", "remove book", "On her phone, Ann removes the book.")
         .arrow("before", "laptop", "add lamp", "Her laptop still sees the book, and she adds a lamp there.")
         .arrow("phone", "after", "merge", "The partition heals, and the store has two carts.")
@@ -596,7 +596,7 @@ class Coordinator extends Replica {
 // %% jupyter={"source_hidden": true}
 // Drawings: cards(run) shows what each server holds; messages(run) shows the messages that matter, in a few words
 ClusterView cards(Run<?> run) {
-    return run.view().rows().row("cart", "{versions.last.value}").timers()
+    return run.view().rows().row("cart", "{versions.last.value}").timers().follow("book")
             .label("Put", "Put {value}").label("Store", "Store").label("Stored", "Stored").label("PutOk", "PutOk")
             .label("Get", "Get").label("Fetch", "Fetch").label("Fetched", "Fetched").label("GetOk", "GetOk");
 }
@@ -609,7 +609,7 @@ String briefly(String message) {
 }
 SpaceTime messages(Run<?> run) {
     return run.spaceTime().without(e -> Set.of("Wake", "Timeout", "HandoffTimer", "Fetch", "Stored", "HandoffOk").contains(e.type()))
-            .saying(message -> briefly(message)).withoutFields().byStep();
+            .saying(message -> briefly(message)).withoutFields().byStep().follow("book");
 }
 void put(Client c, int server, String item) { write(c, server, List.of(item), Seen.NONE); c.log("write acknowledged"); }
 

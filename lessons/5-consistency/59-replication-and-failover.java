@@ -385,7 +385,7 @@ SpaceTime drawFailover(Run<Node<?>> run) {
     int timeout = ((BaseController) run.node(0)).timeout;
     var picture = run.spaceTime().rows("controller", "n2", "n3", "n1", "Ann").withoutFields()
             .without(e -> e.kind() != Kind.SEND && e.kind() != Kind.DELIVER || dropped.contains(e.seq()))
-            .without(e -> e.type().matches("Beat|NewPrimary"))
+            .without(e -> e.type().matches("Beat|NewPrimary")).follow("B")
             .title("Acknowledged to Ann: " + ((Ann) run.node(4)).acknowledged + (lost(run.nodes()).isEmpty()
                     ? ". No acknowledged write is lost" : ". The new primary lacks " + lost(run.nodes())))
             .subtitle("n1 is the old primary; lost messages and the controller's notice to Ann are left out");
@@ -550,7 +550,8 @@ var twice = cluster(1, MyController::new).with(3, Server::new).with(1, () -> new
 assert twice.node(1) instanceof Server last && last.isPrimary() && last.epoch() == 3 && twice.sent("Fence") == 6
         && last.log().containsAll(((Customer) twice.node(4)).confirmed());
 twice.timeline().states("{primary?primary:backup} {followed?in} epoch {epoch}").rows("controller", "n1", "n2", "n3")
-        .tone("good", "primary").message("Fence", "fence {epoch}").message("Promote", "promote").between(ms(150), ms(1300))
+        .tone("work", "primary").tone("down", "backup")
+        .message("Fence", "fence {epoch}").message("Promote", "promote").between(ms(150), ms(1300))
         .title("Two servers may both think they are the primary, but never in the same epoch")
         .subtitle("n1 is cut off until 560 ms; the first fence to n3 is lost; n2 crashes at 680 ms")
 

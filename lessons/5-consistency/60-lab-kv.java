@@ -741,7 +741,7 @@ real.election(2).debug()
 // The debugger opens where the winner's timer fires. Step forward until a vote arrives, and find the line that makes it the leader. Then
 // step back to the crash: how long was there no leader? It is longer than your timeout, because real servers stretch all timers threefold,
 // or a pause of the JVM would look like a crash. (Our own Raft's lines are not shown, so with it the debugger may open at another step.
-// Click **Hide code**, and follow the roles on the servers' cards instead.) On the website, step through the recording at the top of this section.
+// Click **Hide code**, and follow the roles beside the servers instead.) On the website, step through the recording at the top of this section.
 //
 // *Try it:* run the `Service.start` cell again. Then, in a new cell, kill two servers and send a `SET`. After the timeout, call
 // `service.restart()`, wait a few seconds, and read the key. Did the write happen?

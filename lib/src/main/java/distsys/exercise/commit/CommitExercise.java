@@ -136,7 +136,7 @@ public final class CommitExercise implements Exercise {
                 .states("{finished?committed:aborted}").afterSending("Prepare", "collects votes")
                 .afterSending("Vote", "voted {yes?yes:no}").messages(Event::type).message("Prepare", "prepare")
                 .message("Vote", "{yes?yes:no}").message("Decision", "{commit?commit:abort}").message("Question", "decided?")
-                .tone("good", "committed").tone("harm", "aborted").tone("wait", "voted yes")
+                .tone("good", "committed").tone("wait", "voted yes")
                 .violation(marks.getLast().event(), marks.getLast().label());
     }
 

@@ -32,7 +32,7 @@ final class RolesPicture {
         Map<Long, String> labels = labels(orders);
         return StateTimeline.of(trace, List.of()).rows("n0", "n1", "n2", "n3")
                 .title("Each server's role and epoch").subtitle("n0 is your controller; replies and heartbeats are left out")
-                .states("{primary?primary:backup} {followed?in} epoch {epoch}").tone("good", "primary")
+                .states("{primary?primary:backup} {followed?in} epoch {epoch}").tone("work", "primary").tone("down", "backup")
                 .messages(e -> labels.getOrDefault(e.seq(), ""))
                 .between(Duration.ofNanos(Math.max(0, begun - BEFORE)), Duration.ofNanos(end + AFTER))
                 .violation(marks.getLast().event(), label(trace, marks.getLast()));

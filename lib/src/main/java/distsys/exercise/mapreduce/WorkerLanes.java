@@ -37,7 +37,7 @@ final class WorkerLanes {
             Duration stop = Duration.ofNanos(end == null ? until : end.time());
             lanes = lanes.bar(given.node().name(), Duration.ofNanos(given.time()), stop, fate + task);
         }
-        return lanes.rows(workers).tone("work", "map", "reduce").tone("harm", "lost", "failed").tone("good", "redo")
+        return lanes.rows(workers).tone("work", "map", "reduce").tone("fault", "lost", "failed").tone("good", "redo")
                 .title("What the workers did").subtitle("each bar starts when its worker receives the task");
     }
 

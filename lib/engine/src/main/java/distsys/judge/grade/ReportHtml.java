@@ -52,9 +52,9 @@ final class ReportHtml {
     }
 
     private static String card(String data, String html) {
-        return tag("div class='ds-report'" + data, "box-sizing:border-box;max-width:1010px;margin:4px 0;color-scheme:light;background:none;"
-                + "color:" + Tokens.INK + ";border:1px solid " + Tokens.RULE
-                + ";border-radius:10px;padding:16px 20px;overflow-wrap:break-word;"
+        return tag("div class='ds-report'" + data, "box-sizing:border-box;max-width:1010px;margin:4px 0;background:" + Tokens.SURFACE
+                + ";color:" + Tokens.INK + ";border:1px solid " + Tokens.RULE
+                + ";border-radius:16px;padding:16px 20px;overflow-wrap:break-word;"
                 + "font:14px/1.45 Inter,\"Segoe UI\",Helvetica,Arial,sans-serif", html);
     }
 

@@ -1,6 +1,7 @@
 package distsys.judge.submissions;
 
 import distsys.judge.submissions.Marks.Mark;
+import distsys.see.canvas.Tokens;
 import distsys.see.text.Markup;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -15,7 +16,8 @@ import java.util.TreeSet;
 final class MarkingPage {
 
     private static final String SCRIPT = Pages.resource("marking.js");
-    private static final String STYLE = "<style>" + Pages.resource("marking.css") + "</style>";
+    private static final String STYLE =
+            "<style>" + Tokens.light(Pages.resource("marking.css")) + "</style>";
 
     private final WrittenQuestion question;
     private final Marks marks;

@@ -1,6 +1,7 @@
 package distsys.judge.submissions;
 
 import distsys.judge.submissions.Marks.Mark;
+import distsys.see.canvas.Tokens;
 import distsys.see.text.Markup;
 import distsys.trace.Plural;
 import java.io.IOException;
@@ -24,7 +25,7 @@ final class Pages {
 
     /** The most that is shown: cells of tables, characters of an address, files of one answer. */
     private static final int TABLE_CELLS = 10_000, ADDRESS = 100, FILES = 5;
-    private static final String STYLE = resource("pages.css");
+    private static final String STYLE = Tokens.light(resource("pages.css"));
     private static final List<org.commonmark.Extension> TABLES = List.of(TablesExtension.create());
     private static final Parser PARSER = Parser.builder().extensions(TABLES).build();
     private static final HtmlRenderer HTML =

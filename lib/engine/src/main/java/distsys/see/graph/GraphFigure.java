@@ -1,6 +1,7 @@
 package distsys.see.graph;
 
 import distsys.see.canvas.Canvas;
+import distsys.see.canvas.Icon;
 import distsys.see.canvas.Labels;
 import distsys.see.canvas.Legend;
 import distsys.see.canvas.Sheet;
@@ -8,7 +9,6 @@ import distsys.see.canvas.SvgCanvas;
 import distsys.see.graph.Graph.Edge;
 import distsys.see.html.HtmlCard;
 import distsys.see.html.Sizes;
-import distsys.see.spacetime.Shading;
 import distsys.see.text.Markup;
 import distsys.trace.Plural;
 import java.util.List;
@@ -20,7 +20,7 @@ public final class GraphFigure {
 
     private static final int TOP = 84, PAGE_TOP = 16, PADDING = GraphLayout.PADDING;
     /** The tone of a violation, as the style sheet names it. */
-    private static final String VERMILION = "f";
+    private static final String VIOLATION = "f";
 
     private final Canvas canvas;
     private final Graph graph;
@@ -82,7 +82,7 @@ public final class GraphFigure {
         }
         int hidden = 0;
         for (Edge e : graph.edges()) if (!e.label().isBlank() && !name(e)) hidden++;
-        return hasOnlyWays() ? at.bottom : legend(hidden);
+        return hidden == 0 && !graph.hasValence() ? at.bottom : legend(hidden);
     }
 
     /** Ways without names explain themselves, and are no steps of a run: nothing starts. */
@@ -91,7 +91,7 @@ public final class GraphFigure {
     }
 
     private String tone(int state) {
-        return graph.isBad(state) ? VERMILION : Canvas.NO_TONE;
+        return graph.isBad(state) ? VIOLATION : Canvas.NO_TONE;
     }
 
     private void state(int i) {
@@ -116,14 +116,9 @@ public final class GraphFigure {
         String look = bad ? "badname" : "key";
         int sign = bad ? 26 : 0, width = Sheet.GRAPH.width(look, word) + sign, base = at.wordBase(i);
         int x = Math.max(left, Math.min(at.x[i] - width / 2, right - width));
-        if (bad) violation(x, base);
+        if (bad) canvas.icon("bad", Icon.WARNING, 0, x + 10, base - 5, 20);
         canvas.haloed(look, x + sign, base, word);
         labels.reserve(x - 2, base - 16, width + 4, 20);
-    }
-
-    private void violation(int x, int base) {
-        canvas.polygon("bad", x + 10, base - 15, x + 20, base + 3, x, base + 3);
-        canvas.text("bang", x + 10, base, "!");
     }
 
     private boolean name(Edge e) {
@@ -137,17 +132,8 @@ public final class GraphFigure {
 
     private int legend(int hidden) {
         var legend = new Legend(canvas, Canvas.MARGIN, Sizes.right(at.width), at.bottom + 20).withLinesOf(2 * Valences.SIGN + 4);
-        legend.item("a state", 26, () -> canvas.rectangle("chip", 0, -7, 26, 15, 4));
-        legend.item("a step", 26, () -> {
-            canvas.line("ln", 0, 0, 18, 0);
-            canvas.polygon("hd", 26, 0, 17, -4, 17, 4);
-        });
-        if (IntStream.range(0, graph.size()).anyMatch(graph::isEnd)) {
-            legend.item("an end", 26, () -> canvas.rectangle("up", 0, -7, 26, 15, 8));
-        }
         if (values.size() > 1) valence(legend, values, "both values can be decided");
         for (String v : values) valence(legend, List.of(v), "only " + v);
-        if (!graph.badWord().isEmpty()) legend.longItem(graph.badWord(), 20, () -> violation(0, 5));
         if (hidden > 0) legend.note("+ " + Plural.of(hidden, "name") + " without room: see the list of states");
         return legend.lastBase();
     }

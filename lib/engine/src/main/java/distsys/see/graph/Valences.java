@@ -9,8 +9,8 @@ final class Valences {
 
     /** From the middle of a sign to its edge. */
     static final int SIGN = 11;
-    /** Tones, as the style sheet names them. */
-    private static final String DASHED = "x", VERMILION = "f";
+    /** A group of the style sheet. */
+    private static final String DASHED = "x";
 
     private Valences() {}
 
@@ -31,8 +31,8 @@ final class Valences {
             return;
         }
         boolean square = open.size() == 1 && values.indexOf(open.getFirst()) > 0;
-        canvas.open("s", open.isEmpty() ? DASHED : VERMILION, 0, 0, Map.of());
-        if (square) canvas.rectangle("up", x - 9, y - 9, 18, 18, 0); else canvas.circle("dot", x, y, 9);
+        canvas.open("s", open.isEmpty() ? DASHED : Canvas.NO_TONE, 0, 0, Map.of());
+        if (square) canvas.rectangle("other", x - 9, y - 9, 18, 18, 0); else canvas.circle(open.isEmpty() ? "dot" : "first", x, y, 9);
         canvas.close();
         if (open.size() == 1) canvas.text("num", x, y + 4, open.getFirst());
     }
