@@ -33,7 +33,7 @@ public final class Sketch extends Copyable<Sketch> implements Shown {
     private List<Link> links = List.of();
     private List<Role> roles = List.of();
     private Map<String, String> contents = Map.of();
-    private Extras extras = Extras.NONE;
+    private Extras extras = Extras.SKETCH;
     private List<String> data = List.of();
     private ClusterView view;
 

@@ -9,11 +9,12 @@ import java.util.stream.Stream;
  *
  * @param things     words that are drawn as aligned blocks
  * @param partitions each as a cut's payload: {@code A B / C}
+ * @param isSketch   whether the run only exists to move its arrows, so that its times mean nothing
  */
 public record Extras(Hints hints, List<String> things, List<String> partitions,
-                     List<Callout> callouts) {
+                     List<Callout> callouts, boolean isSketch) {
 
-    public static final Extras NONE = new Extras(Hints.NONE, List.of(), List.of(), List.of());
+    public static final Extras NONE = empty(false), SKETCH = empty(true);
 
     /**
      * @param about the label of an arrow, or the name of a node
@@ -21,20 +22,24 @@ public record Extras(Hints hints, List<String> things, List<String> partitions,
      */
     public record Callout(String about, String thing, String words, boolean isViolation) {}
 
+    private static Extras empty(boolean isSketch) {
+        return new Extras(Hints.NONE, List.of(), List.of(), List.of(), isSketch);
+    }
+
     public Extras with(Hints other) {
-        return new Extras(other, things, partitions, callouts);
+        return new Extras(other, things, partitions, callouts, isSketch);
     }
 
     public Extras withThings(List<String> words) {
-        return new Extras(hints, words, partitions, callouts);
+        return new Extras(hints, words, partitions, callouts, isSketch);
     }
 
     public Extras withPartition(String sides) {
-        return new Extras(hints, things, and(partitions, sides), callouts);
+        return new Extras(hints, things, and(partitions, sides), callouts, isSketch);
     }
 
     public Extras with(Callout callout) {
-        return new Extras(hints, things, partitions, and(callouts, callout));
+        return new Extras(hints, things, partitions, and(callouts, callout), isSketch);
     }
 
     private static <T> List<T> and(List<T> some, T more) {

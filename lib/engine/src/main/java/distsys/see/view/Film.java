@@ -88,6 +88,7 @@ final class Film {
         film.put("settle", Narrator.SETTLE);
         film.put("opening", opening().index);
         film.put("isTimed", run.trace.isExplored() ? 0 : 1);
+        film.put("isSketch", run.members.extras.isSketch() ? 1 : 0);
         if (run.trace.settings().containsKey(View.NUMBERED_STEPS)) {
             var events = new ArrayList<Long>();
             for (Step step : run.steps) events.add((step.event == null ? run.shown.getFirst() : step.event).seq());
@@ -118,11 +119,19 @@ final class Film {
             String mark = step.mark == null ? "" : step.mark.label();
             all.add(List.of(step.at - at, step.time - time, step.cause == null ? 0 : step.index - step.cause.index,
                     (step.isTold ? 1 : 0) + (step.isStop ? 2 : 0) + (step == violation ? 4 : 0), texts.of(step.sentence),
-                    texts.of(step.caption), texts.of(step.detail), texts.of(mark), partitions.of(step.partitions)));
+                    texts.of(caption(step)), texts.of(step.detail), texts.of(mark), partitions.of(step.partitions)));
             at = step.at;
             time = step.time;
         }
         return all;
+    }
+
+    /** In a sketch, the author's sentence stays until its arrow has arrived. */
+    private String caption(Step step) {
+        Step sending = step.sent.isEmpty() ? step.cause : step;
+        if (!run.members.extras.isSketch() || sending == null || sending.sent.isEmpty()) return step.caption;
+        String note = Playback.words(run.description.messages().notes(), sending.sent.getFirst().send.payload());
+        return note.isEmpty() ? step.caption : note;
     }
 
     private List<List<?>> flights(boolean hasDots) {
@@ -134,7 +143,8 @@ final class Film {
             Integer before = counts.put(List.of(flight.from(), flight.to(), flight.send.type()), flight.nth);
             boolean isReply = run.members.isReply(flight), isSmall = hasDots || !flight.matters();
             all.add(List.of(flight.start.index - start, flight.end == null ? 0 : flight.end.index - flight.start.index,
-                    links.of(List.of(flight.from(), flight.to())), pills.of(new Piece.Pill(isSmall ? "" : flight.label, tone, isReply, isSmall)),
+                    links.of(List.of(flight.from(), flight.to())),
+                    pills.of(new Piece.Pill(isSmall ? "" : flight.label, tone, isReply, isSmall)),
                     pills.of(new Piece.Pill("", tone, isReply, isSmall)), texts.of(flight.label), texts.of(flight.send.type()),
                     flight.nth - (before == null ? 0 : before), (flight.loss != null ? 1 : 0) + (flight.isBulk ? 2 : 0)));
             start = flight.start.index;

@@ -106,7 +106,7 @@ function enliven(root, json) {
       detail.textContent = told.detail;
     }
     const clock = film.data.isTimed ? timeInWords(film.timeAt(at)) : "step " + Math.round(told.time / 1e6);
-    controls.show(at, pane || !still.hidden ? [] : [words], clock, clock + ": " + told.caption);
+    controls.show(at, pane || !still.hidden ? [] : [words], film.data.isSketch ? "" : clock, clock + ": " + told.caption);
     if (!request) inspector.list(debugged?.choice ?? choice, at);
     root.dispatchEvent(new Event("ds-seek"));
   }
