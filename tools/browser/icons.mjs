@@ -29,7 +29,8 @@ const ICONS = {
 /** In whole units around the middle of Phosphor's 256-unit square. Java 2D has no arc segment. */
 function outline(path) {
   let text = '', pen = [0, 0], start = pen;
-  svgpath(path).translate(-128, -128).abs().unarc().unshort().iterate(([verb, ...args], _, x, y) => {
+  const centred = svgpath(path).translate(-128, -128).abs().unarc().unshort();
+  centred.iterate(([verb, ...args], _, x, y) => {
     const points = ({ H: [args[0], y], V: [x, args[0]] }[verb] ?? args).map(Math.round);
     if (!'MLHVCZ'.includes(verb)) throw new Error(`Icon.java cannot read the command ${verb}`);
     text += ('HV'.includes(verb) ? 'l' : verb.toLowerCase())

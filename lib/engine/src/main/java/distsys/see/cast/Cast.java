@@ -101,7 +101,8 @@ public final class Cast {
         int length = isUpright ? box.height() : box.width();
         int thickness = isUpright ? box.width() : box.height();
         int round = Math.min(8, Math.min(length, thickness) / 3);
-        int point = Math.min(Math.min(12, thickness / 3), length - round), side = length - round - point;
+        int point = Math.min(Math.min(12, thickness / 3), length - round);
+        int side = length - round - point;
         canvas.path(look, "M" + box.x() + " " + box.y() + "m" + pair(round, 0, isUpright)
                 + "l" + pair(side, 0, isUpright) + "l" + pair(point, thickness / 2, isUpright)
                 + "l" + pair(-point, thickness - thickness / 2, isUpright)

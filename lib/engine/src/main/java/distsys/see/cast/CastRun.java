@@ -44,7 +44,8 @@ public final class CastRun {
         Tone own = casting.message(name(message.from()), name(message.to()), text(message));
         if (own != Tone.REST || !casting.followed().isEmpty()) return own;
         if (onBehalf == null) onBehalf = onBehalf();
-        return onBehalf.getOrDefault(message.kind() == Kind.SEND ? message.seq() : message.cause(), own);
+        long send = message.kind() == Kind.SEND ? message.seq() : message.cause();
+        return onBehalf.getOrDefault(send, own);
     }
 
     /** What a server sends while it handles a person's message has that person's colour too. */
@@ -53,10 +54,13 @@ public final class CastRun {
         if (casting.identities().isEmpty()) return tones;
         Tone handled = null;
         for (Event e : original.events()) {
-            if (e.kind().runsHandler()) handled = e.kind() == Kind.DELIVER ? tones.get(e.cause()) : null;
+            if (e.kind().runsHandler()) {
+                handled = e.kind() == Kind.DELIVER ? tones.get(e.cause()) : null;
+            }
             if (e.kind() != Kind.SEND) continue;
             Tone own = casting.message(name(e.from()), name(e.to()), "");
-            if (own != Tone.REST || handled != null) tones.put(e.seq(), own != Tone.REST ? own : handled);
+            if (own != Tone.REST) tones.put(e.seq(), own);
+            else if (handled != null) tones.put(e.seq(), handled);
         }
         return tones;
     }

@@ -129,7 +129,8 @@ public final class Casting {
         if (outer.isEmpty()) return rows;
         var sorted = new ArrayList<>(rows);
         sorted.removeAll(outer);
-        int above = outer.size() == 1 && !outer.contains(rows.getFirst()) ? 0 : (outer.size() + 1) / 2;
+        int above = outer.size() == 1 && !outer.contains(rows.getFirst()) ? 0
+                : (outer.size() + 1) / 2;
         sorted.addAll(0, outer.subList(0, above));
         sorted.addAll(outer.subList(above, outer.size()));
         return sorted;

@@ -24,9 +24,9 @@ public record Heading(String title, String subtitle, String settings, Casting ca
 
     /** Takes the settings out of the subtitle, if it begins with them. */
     public static Heading of(String title, String subtitle, String settings, Casting casting) {
-        String rest = subtitle;
+        String rest = subtitle, prefix = settings + " · ";
         if (subtitle.equals(settings)) rest = "";
-        else if (subtitle.startsWith(settings + " · ")) rest = rest.substring(settings.length() + 3);
+        else if (subtitle.startsWith(prefix)) rest = subtitle.substring(prefix.length());
         return new Heading(title, rest, rest.equals(subtitle) ? "" : settings, casting);
     }
 

@@ -21,7 +21,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds room for the names of messages. A name is next to its own arrow, and no line crosses it. */
+/** Finds room for the names of messages. Each is next to its own arrow, and no line crosses it. */
 final class ArrowNames {
 
     /** With no more arrows than this, any name may get a short leader. */

@@ -28,13 +28,14 @@ final class BarWords {
     /** In a block. An arrow that crosses the block may pass behind them. */
     boolean inside(Bar bar) {
         Box box = at.box(bar);
-        int room = box.width() - (at.isTall ? 0 : bar.to() > 1 ? 10 : 2), margin = at.isTall ? 0 : 2;
+        int room = box.width() - (at.isTall ? 0 : bar.to() > 1 ? 10 : 2);
+        int margin = at.isTall ? 0 : 2, lines = at.isTall ? 3 : 1, smallLines = at.isTall ? 5 : 2;
         String ground = bar.style() == LaneChart.Style.BLOCK ? "tint" : "paper";
         for (String text : bar.words()) {
             for (Inscription words : Stream.of(
                     shape("word", text, room - 4, 1, bar.icon(), bar.tone(), ground, margin),
-                    shape("word", text, room - 4, at.isTall ? 3 : 1, null, bar.tone(), ground, margin),
-                    shape("small-word", text, room, at.isTall ? 5 : 2, null, bar.tone(), ground, margin))
+                    shape("word", text, room - 4, lines, null, bar.tone(), ground, margin),
+                    shape("small-word", text, room, smallLines, null, bar.tone(), ground, margin))
                     .filter(one -> one != null && one.height() <= box.height()).toList()) {
                 if (take(words, within(box, room, words), true)) return true;
             }
@@ -46,7 +47,8 @@ final class BarWords {
     private List<Box> within(Box block, int room, Inscription words) {
         var boxes = new ArrayList<Box>();
         int width = words.width(), height = words.height();
-        int x = block.x() + (block.width() - width) / 2, y = block.y() + (block.height() - height) / 2;
+        int x = block.x() + (block.width() - width) / 2;
+        int y = block.y() + (block.height() - height) / 2;
         int spare = at.isTall ? block.height() - height : room - width;
         for (int by = Math.min(at.isTall ? STEP : 11, spare / 2); by <= spare; by += STEP) {
             boxes.add(new Box(at.isTall ? x : block.x() + 1 + by, at.isTall ? block.y() + by : y,
@@ -76,8 +78,9 @@ final class BarWords {
 
     /** In the middle of a line, or as near to it as arrows allow. */
     boolean on(Box line, List<String> texts, Tone tone) {
+        int lines = at.isTall ? 3 : 1;
         for (String text : texts) {
-            Inscription words = shape("word", text, WIDEST, at.isTall ? 3 : 1, null, tone, "paper", 4);
+            Inscription words = shape("word", text, WIDEST, lines, null, tone, "paper", 4);
             if (words == null) continue;
             if (at.isTall && take(words, over(line, words), false)) return true;
             var boxes = new ArrayList<Box>();
@@ -85,7 +88,8 @@ final class BarWords {
             int y = line.y() + (line.height() - words.height()) / 2;
             for (int by = 0; !at.isTall && 2 * Math.abs(by) <= spare;
                     by = by > 0 ? -by : 2 * STEP - by) {
-                boxes.add(new Box(line.x() + 18 + spare / 2 + by, y, words.width(), words.height()));
+                int x = line.x() + 18 + spare / 2 + by;
+                boxes.add(new Box(x, y, words.width(), words.height()));
             }
             if (take(words, boxes, false)) return true;
         }

@@ -29,7 +29,7 @@ public final class LaneChart {
 
     public record Place(double at, int lane) implements Anchor {}
 
-    /** {@code ENTERS} was sent before the picture, and {@code LEAVES} has not arrived by its end. */
+    /** {@code ENTERS} was sent before the picture; {@code LEAVES} has not arrived by its end. */
     public enum Fate { ARRIVES, LOST, ENTERS, LEAVES }
 
     /**

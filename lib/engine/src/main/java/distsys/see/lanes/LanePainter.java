@@ -165,8 +165,9 @@ final class LanePainter {
         if (lane.tone() == Tone.LEAD) Cast.body(canvas, Icon.CROWN, Tone.LEAD, x, y - 17, 20);
         Tone ofName = Tone.IDENTITIES.contains(lane.tone()) ? lane.tone() : Tone.INK;
         canvas.open("head", ofName.key(), 0, 0, Map.of());
+        int left = Canvas.MARGIN + Cast.HEAD + 5;
         if (at.isTall) columnName(index);
-        else canvas.text("name", Canvas.MARGIN + Cast.HEAD + 5, across + 6, LaneLayout.name(lane, at.width));
+        else canvas.text("name", left, across + 6, LaneLayout.name(lane, at.width));
         canvas.close();
     }
 

@@ -61,7 +61,8 @@ final class LaneWords {
         chart = at.chart;
         axis = new TimeAxis(at);
         int count = chart.lanes.size(), last = count == 0 ? 0 : at.edge(count - 1, 1);
-        Box area = at.isTall ? new Box(Canvas.MARGIN, 2, at.right - Canvas.MARGIN, at.stop + OUTSIDE)
+        Box area = at.isTall
+                ? new Box(Canvas.MARGIN, 2, at.right - Canvas.MARGIN, at.stop + OUTSIDE)
                 : new Box(at.start - 10, -OUTSIDE, at.stop - at.start + 12, last + 2 * OUTSIDE);
         labels = new Labels(SHEET, area);
         labels.mostCrossings(0);
@@ -75,7 +76,8 @@ final class LaneWords {
                 Stream.concat(lanes.stream(), at.isTall ? Stream.of() : tears.stream()).toList());
 
         reserve();
-        var unnamed = new ArrayList<>(chart.bars.stream().filter(b -> !b.words().isEmpty()).toList());
+        var unnamed = new ArrayList<>(chart.bars);
+        unnamed.removeIf(bar -> bar.words().isEmpty());
         if (!at.isTall) fillBlocks(unnamed);
         chart.remarks.stream().filter(r -> r.weight() == Weight.DECISIVE).forEach(this::remark);
         if (at.isTall) fillColumns(unnamed);

@@ -58,8 +58,9 @@ public final class Pointers {
         for (Pointer pointer : pointers.reversed()) if (pointer != loudest()) add(pointer, false);
         var said = new HashSet<List<Object>>();
         for (Quote quote : quotes) {
-            boolean isRepeated = pointers.stream().anyMatch(pointer ->
-                    pointer.anchor().equals(quote.place()) && pointer.words().contains(quote.words()));
+            boolean isRepeated = pointers.stream()
+                    .filter(pointer -> pointer.anchor().equals(quote.place()))
+                    .anyMatch(pointer -> pointer.words().contains(quote.words()));
             if (isRepeated) continue;
             addDot(quote.place());
             boolean isDecisive = said.size() < LaneWords.MOST_DECISIVE
@@ -70,7 +71,8 @@ public final class Pointers {
     }
 
     private void add(Pointer pointer, boolean isLoud) {
-        Place place = pointer.anchor() instanceof Arrow arrow ? arrow.to() : (Place) pointer.anchor();
+        Place place = pointer.anchor() instanceof Arrow arrow ? arrow.to()
+                : (Place) pointer.anchor();
         chart.remarks.add(new Remark(pointer.anchor(), Voice.of(pointer.isViolation(), isLoud),
                 pointer.words(), Weight.DECISIVE));
         chart.moments.add(pointer.isViolation()
@@ -88,8 +90,9 @@ public final class Pointers {
     private void addDot(Place place) {
         boolean hasSign = chart.signs.stream()
                 .anyMatch(sign -> sign.place().equals(place) && LaneLayout.reach(sign) > 0);
-        boolean isOnBlock = chart.bars.stream().anyMatch(bar -> bar.isBlock()
-                && bar.lane() == place.lane() && bar.from() <= place.at() && place.at() <= bar.to());
+        boolean isOnBlock = chart.bars.stream()
+                .filter(bar -> bar.isBlock() && bar.lane() == place.lane())
+                .anyMatch(bar -> bar.from() <= place.at() && place.at() <= bar.to());
         if (!hasSign && !isOnBlock) chart.signs.add(new Sign(place, Shape.DOT));
     }
 

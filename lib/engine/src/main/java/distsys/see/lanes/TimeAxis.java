@@ -41,7 +41,8 @@ final class TimeAxis {
         for (Tick tick : at.chart.ticks) {
             String words = withoutUnitOf(last, tick.label());
             int middle = at.along(tick.at());
-            Label room = at.isTall ? new Label(words, middle - 6, middle + 6) : label(words, middle);
+            Label room = at.isTall ? new Label(words, middle - 6, middle + 6)
+                    : label(words, middle);
             if (room.from() < free || tick.label().equals(last)) continue;
             ticks.add(new Tick(tick.at(), words));
             free = room.to() + (at.isTall ? 16 : 26);
@@ -131,7 +132,8 @@ final class TimeAxis {
         if (!at.isTall) drawTrack(canvas, top + TRACK);
         int base = top + height() - 4 - LINE * (notice.size() - 1);
         for (String line : notice) {
-            canvas.text("axis", at.isTall ? Canvas.MARGIN : label(line, at.right).from(), base, line);
+            int left = at.isTall ? Canvas.MARGIN : label(line, at.right).from();
+            canvas.text("axis", left, base, line);
             base += LINE;
         }
     }

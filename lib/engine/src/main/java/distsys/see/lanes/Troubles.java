@@ -119,7 +119,9 @@ public final class Troubles {
             if (isRepeat) continue;
             chart.tears.add(new Tear(wall, from, to, wall == walls.getFirst() ? words : List.of()));
         }
-        if (isShown(from)) addMoment(cut.cut(), walls.isEmpty() ? sides : "partition", Icon.PARTITION);
+        if (isShown(from)) {
+            addMoment(cut.cut(), walls.isEmpty() ? sides : "partition", Icon.PARTITION);
+        }
         if (isShown(to)) addMoment(cut.heal(), "heals", Icon.HEAL);
     }
 
@@ -128,7 +130,9 @@ public final class Troubles {
         var walls = new ArrayList<Integer>();
         for (int lane = 0, last = -1; lane < nodes.size(); lane++) {
             if (nodes.get(lane) == null || cut.side(nodes.get(lane)) < 0) continue;
-            if (last >= 0 && cut.side(nodes.get(lane)) != cut.side(nodes.get(last))) walls.add(last);
+            if (last >= 0 && cut.side(nodes.get(lane)) != cut.side(nodes.get(last))) {
+                walls.add(last);
+            }
             last = lane;
         }
         return walls;

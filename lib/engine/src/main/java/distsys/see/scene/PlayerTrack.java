@@ -51,14 +51,16 @@ public record PlayerTrack(Lanes lanes, List<Step> steps, List<Tick> ticks, List<
         List<Moment> moved = moments.stream().map(m -> new Moment(m.share(),
                 frames.stream().filter(frame -> frame < m.step()).count(), m.words(), m.tone(),
                 m.icon())).toList();
-        return new PlayerTrack(lanes, frames.stream().map(steps::get).toList(), ticks, moved, notice);
+        return new PlayerTrack(lanes, frames.stream().map(steps::get).toList(), ticks,
+                moved, notice);
     }
 
     /** As {@code live/player.js} and {@code live/lanes.js} read it. Shares are in thousandths. */
     Map<String, Object> json() {
         var json = new LinkedHashMap<String, Object>();
         json.put("steps", steps.stream().map(step -> lanes == null ? List.of(mille(step.share()))
-                : List.of(mille(step.share()), step.x(), step.y(), step.isAtNode() ? 1 : 0)).toList());
+                : List.of(mille(step.share()), step.x(), step.y(), step.isAtNode() ? 1 : 0))
+                .toList());
         json.put("ticks", ticks.stream().map(t -> List.of(mille(t.share()), t.label())).toList());
         json.put("moments", moments.stream().map(m -> List.of(mille(m.share()), m.step(), m.words(),
                 m.tone().key(), m.icon() == null ? "" : m.icon().key())).toList());

@@ -101,8 +101,8 @@ final class DiagramArrows {
                 : shade + (shading.touches(way.send(), way.end()) ? " " + Shading.HOT : "");
         if (of.isReason(way.send()) && of.isReason(way.end())) groups += " why";
         Tone tone = side > 0 ? Tone.REST : Shading.tone(shade, of.cast().tone(message));
-        var arrow = new Arrow(from, to, fate, way.isLost() ? troubles.wall(way.end()) : LaneChart.NONE,
-                tone, of.cast().isReply(message), names(way),
+        int wall = way.isLost() ? troubles.wall(way.end()) : LaneChart.NONE;
+        var arrow = new Arrow(from, to, fate, wall, tone, of.cast().isReply(message), names(way),
                 side > 0 ? Weight.NONE : side < 0 || isNoted ? Weight.DECISIVE : Weight.ORDINARY,
                 groups.strip(), ends(way));
         all.add(arrow);
@@ -112,8 +112,10 @@ final class DiagramArrows {
     /** With all its arguments or with none: half an argument tells nothing. */
     private List<String> names(Way way) {
         Event message = way.known();
-        boolean onlyType = !of.detail().arguments() && RECORD.matcher(message.payload()).lookingAt();
-        String whole = Words.brief(onlyType ? message.type() : message.payload()).replace('\n', ' ');
+        boolean onlyType = !of.detail().arguments()
+                && RECORD.matcher(message.payload()).lookingAt();
+        String whole = Words.brief(onlyType ? message.type() : message.payload())
+                .replace('\n', ' ');
         String type = Sheet.LANES.wrap("lb", Words.brief(message.type()), 220, 1);
         String after = way.isLost() ? " lost" : "";
         return whole.length() > LONG_NAME || whole.equals(type) ? List.of(type + after)

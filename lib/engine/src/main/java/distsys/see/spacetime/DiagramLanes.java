@@ -85,7 +85,8 @@ final class DiagramLanes {
         String groups = shading.isShaded() ? shading.of(run.first())
                 : of.isAboutEvents() ? "shown" : "";
         if (run.events().stream().anyMatch(of::isReason)) groups += " why";
-        chart.signs.add(new Sign(run.place(), Shape.EVENT, Tone.INK, null, "", groups.strip(), data));
+        chart.signs.add(new Sign(run.place(), Shape.EVENT, Tone.INK, null, "", groups.strip(),
+                data));
         boolean isLoneTimer = run.first().kind() == Kind.FIRE && !run.has(Kind.SEND)
                 && !run.has(Kind.LOG) && of.trace().changes().containsKey(run.first().seq());
         if (!isLoneTimer || of.isAboutEvents()) return;
@@ -97,17 +98,20 @@ final class DiagramLanes {
         chart.tags.add(new Tag(place, look, tone, List.of(words), Weight.ORDINARY));
     }
 
-    /** The lanes of those who have got a value are tinted, unless several values would share them. */
+    /** A lane is tinted once its node has got the value, unless several values are followed. */
     private void receipts() {
         boolean isExplained = false;
         long last = of.drawn().events().isEmpty() ? -1 : of.drawn().events().getLast().seq();
         List<Event> events = of.trace().events().stream().takeWhile(e -> e.seq() <= last).toList();
         for (CastRun.Receipt receipt : of.cast().receipts(events)) {
-            var place = new Place(runs.at(receipt.delivery()), nodes.indexOf(receipt.delivery().node()));
+            Event delivery = receipt.delivery();
+            var place = new Place(runs.at(delivery), nodes.indexOf(delivery.node()));
             String value = receipt.value();
             Tone tone = casting.identities().get(value);
             Icon icon = casting.thing(value);
-            if (place.at() >= 0) chart.signs.add(new Sign(place, tone, icon, Casting.initial(value)));
+            if (place.at() >= 0) {
+                chart.signs.add(new Sign(place, tone, icon, Casting.initial(value)));
+            }
             if (casting.followed().size() > 1) continue;
             String words = (icon == null ? "got " : "got the ") + value;
             chart.bars.add(new Bar(place.lane(), place.at(), LaneChart.AFTER, LaneChart.Style.STRIP,
@@ -125,14 +129,15 @@ final class DiagramLanes {
 
     private void numbers() {
         Set<Run> pointedAt = new HashSet<>();
-        if (of.selected() != null && of.notes().isEmpty()) pointedAt.add(runs.of(of.selected().seq()));
+        if (of.selected() != null && of.notes().isEmpty()) {
+            pointedAt.add(runs.of(of.selected().seq()));
+        }
         for (long seq : of.cut()) pointedAt.add(runs.of(seq));
         if (of.detail().numbers()) of.notes().forEach(note -> pointedAt.add(runs.of(note.seq())));
         boolean every = of.detail().numbers() && runs.all.size() <= CROWDED;
         for (Run run : runs.all) {
-            if (!every && !pointedAt.contains(run) && run.events().stream().noneMatch(of::isReason)) {
-                continue;
-            }
+            boolean isReason = run.events().stream().anyMatch(of::isReason);
+            if (!every && !pointedAt.contains(run) && !isReason) continue;
             long first = run.first().seq(), last = run.events().getLast().seq();
             String rest = first == last ? ""
                     : last == first + run.events().size() - 1 ? "–" + last : " …";
@@ -161,15 +166,17 @@ final class DiagramLanes {
             Anchor anchor = runs.of(e.seq()) != null ? runs.of(e.seq()).place()
                     : arrows.lost.get(e.seq());
             if (anchor == null && !e.isMessage() && runs.at(e) >= 0 && runs.at(e) <= 1) {
-                anchor = new Place(runs.at(e), e.node() == null ? LaneChart.NONE : nodes.indexOf(e.node()));
+                int lane = e.node() == null ? LaneChart.NONE : nodes.indexOf(e.node());
+                anchor = new Place(runs.at(e), lane);
             }
             if (anchor == null) continue;
-            pointers.point(anchor, note.label(), note.violation() || e.kind() == Kind.FAIL, e.seq());
+            boolean isViolation = note.violation() || e.kind() == Kind.FAIL;
+            pointers.point(anchor, note.label(), isViolation, e.seq());
         }
         pointers.addAll();
     }
 
-    /** What the title has said is not said again, and of a long explanation only its first clause. */
+    /** Does not repeat the title, and keeps only the first clause of a long explanation. */
     private String failure(String sentence) {
         if (sentence.contains(UNWRITTEN)) return UNWRITTEN;
         if (sentence.length() > 40 && of.title().contains(sentence)) return "fails";

@@ -41,7 +41,9 @@ final class HandlerRuns {
         warp = of.warp();
         var atEnd = new HashMap<NodeId, Integer>();
         for (Event e : window.events()) {
-            if (e.time() == window.to() && e.kind().runsHandler()) atEnd.merge(e.node(), 1, Integer::sum);
+            if (e.time() == window.to() && e.kind().runsHandler()) {
+                atEnd.merge(e.node(), 1, Integer::sum);
+            }
         }
         int crowd = atEnd.values().stream().reduce(1, Math::max);
         scale = 1 - Math.min(MOST_NUDGED, NUDGE * (crowd - 1));
@@ -69,9 +71,11 @@ final class HandlerRuns {
         int end = first;
         while (end < runs.size() && runs.get(end).getFirst().time() == time) end++;
         double room = (end < runs.size() ? at(runs.get(end).getFirst().time()) : 1) - at(time);
-        double step = Math.min(NUDGE, room / Math.max(1, end - first - (end < runs.size() ? 0 : 1)));
+        int gaps = end - first - (end < runs.size() ? 0 : 1);
+        double step = Math.min(NUDGE, room / Math.max(1, gaps));
         for (int i = first; i < end; i++) {
-            var run = new Run(new Place(Math.min(1, at(time) + (i - first) * step), lane), runs.get(i));
+            var place = new Place(Math.min(1, at(time) + (i - first) * step), lane);
+            var run = new Run(place, runs.get(i));
             all.add(run);
             for (Event e : run.events()) bySeq.put(e.seq(), run);
         }
@@ -81,7 +85,8 @@ final class HandlerRuns {
     double at(long time) {
         if (time < window.from()) return LaneChart.BEFORE;
         if (time > window.to()) return LaneChart.AFTER;
-        return Math.clamp(scale * (warp.at(time) - window.from()) / (window.to() - window.from()), 0, 1);
+        long length = window.to() - window.from();
+        return Math.clamp(scale * (warp.at(time) - window.from()) / length, 0, 1);
     }
 
     /** Null for what happens at no node, or outside the window. */

@@ -104,7 +104,8 @@ final class LogCells {
         }
         long shown = Math.min(log.before(), last);
         if (shown < first) return;
-        summary(canvas, x(first), x(shown + 1) - x(first), "1–" + log.before() + " in the snapshot");
+        summary(canvas, x(first), x(shown + 1) - x(first),
+                "1–" + log.before() + " in the snapshot");
     }
 
     private static void summary(Canvas canvas, int x, int width, String words) {
@@ -118,7 +119,8 @@ final class LogCells {
         return !log.at(index).equals(leaders.at(index));
     }
 
-    private void entry(Canvas canvas, int x, Log.Entry entry, boolean isCommitted, boolean differs) {
+    private void entry(Canvas canvas, int x, Log.Entry entry, boolean isCommitted,
+                       boolean differs) {
         hasOpen |= !isCommitted;
         hasDiffering |= differs;
         Casting casting = of.options.cast().casting;

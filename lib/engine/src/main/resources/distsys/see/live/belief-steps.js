@@ -1,9 +1,11 @@
-// After panes.js and player.js. The library has drawn the beliefs after each step; here they are put in their place. For one picture:
-// id is the class of its copies on the page, word its packed rows, options the step to begin with; the end is the step after the last.
+// After panes.js and player.js. The library has drawn the beliefs after each step; here they are
+// put in their place. For one picture: id is the class of its copies on the page, word its packed
+// rows, options the step to begin with; the end is the step after the last.
 
 /** Shapes from their source: as XML, in which learners' words are escaped and nothing runs. */
 function shapes(source) {
-  const parsed = new DOMParser().parseFromString('<svg xmlns="http://www.w3.org/2000/svg">' + source + "</svg>", "image/svg+xml").documentElement;
+  const xml = '<svg xmlns="http://www.w3.org/2000/svg">' + source + "</svg>";
+  const parsed = new DOMParser().parseFromString(xml, "image/svg+xml").documentElement;
   return [...parsed.childNodes].map(n => document.importNode(n, true));
 }
 
@@ -17,8 +19,8 @@ function enliven(root, rows) {
   svg.append(ring);
   let at = -1, shown = [];
 
-  const player = Player({name: "step through the " + count + " steps", seek: show, pace: () => [isCalm() ? 2000 : 600, 1],
-    inspect: root.querySelector(".ds-inspect")});
+  const player = Player({name: "step through the " + count + " steps", seek: show,
+    pace: () => [isCalm() ? 2000 : 600, 1], inspect: root.querySelector(".ds-inspect")});
   player.lay(trackOf(Array.from({length: count + 1}, (_, k) => k / count)));
 
   const place = g => (g.getAttribute("transform") || "0 0").match(/[\d.]+/g).map(Number);
@@ -37,19 +39,24 @@ function enliven(root, rows) {
       if (shown[row] !== source) g.replaceChildren(...shapes(rows[row][source][1]));
       shown[row] = source;
     });
-    player.show(k, places[0].querySelector(".said").textContent, "", k < count ? words[k].textContent : "the end");
+    player.show(k, places[0].querySelector(".said").textContent, "",
+      k < count ? words[k].textContent : "the end");
     const here = k < count ? scenes[k].getAttribute("transform") : end;
     cursor.setAttribute("transform", here.replace(/ .*/, " 0)"));
     ring.setAttribute("transform", here);
     ring.style.display = k < count ? "" : "none";
-    words.forEach((li, i) => { if (i === k) li.setAttribute("aria-current", "step"); else li.removeAttribute("aria-current"); });
+    words.forEach((li, i) => {
+      if (i === k) li.setAttribute("aria-current", "step");
+      else li.removeAttribute("aria-current");
+    });
     follow();
   }
   svg.addEventListener("click", e => {
     let best = -1, least = 20 * 20;
     const matrix = svg.getScreenCTM();
     scenes.forEach((g, k) => {
-      const p = new DOMPoint(...place(g)).matrixTransform(matrix), d = (p.x - e.clientX) ** 2 + (p.y - e.clientY) ** 2;
+      const p = new DOMPoint(...place(g)).matrixTransform(matrix);
+      const d = (p.x - e.clientX) ** 2 + (p.y - e.clientY) ** 2;
       if (d < least) { least = d; best = k; }
     });
     if (best >= 0) { show(best); player.focus(); }
@@ -59,10 +66,12 @@ function enliven(root, rows) {
   show(options);
 }
 
-const roots = [...document.querySelectorAll(".ds-beliefs." + id)].filter(root => !root.dataset.live);
+const roots = [...document.querySelectorAll(".ds-beliefs." + id)]
+  .filter(root => !root.dataset.live);
 roots.forEach(root => { root.dataset.live = "1"; });
 if (roots.length) {
-  new Response(new Blob([bytes(word.slice(word.indexOf(":") + 1))]).stream().pipeThrough(new DecompressionStream("deflate"))).text().then(text => {
+  const packed = new Blob([bytes(word.slice(word.indexOf(":") + 1))]);
+  new Response(packed.stream().pipeThrough(new DecompressionStream("deflate"))).text().then(text => {
     const rows = [];
     for (const line of text.split("\n")) {
       const [, k, row, source] = /^(\d+) (\d+) (.*)$/.exec(line) || [];

@@ -56,7 +56,8 @@ function bubble(look, rows, [left, top, right, bottom], [x, y]) {
 
 /** Who is what in a story, from what CastRun.json has written. */
 function Casting(story, {bodies, colours, followed, sends, replies}) {
-  const known = new Map(Object.entries(sends).flatMap(([tone, all]) => all.map(seq => [seq, tone])));
+  const known = new Map(Object.entries(sends)
+    .flatMap(([tone, all]) => all.map(seq => [seq, tone])));
   const colour = name => Object.hasOwn(colours, name) && colours[name];
   const person = node => !followed.length && colour(story.names[node]);
   const value = i => followed.find(word => story.what[i].split(/[^\p{L}\p{N}_]+/u).includes(word));

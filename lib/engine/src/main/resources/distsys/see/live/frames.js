@@ -34,11 +34,12 @@ function showPart(svg, layouts, layout, top, bottom) {
   svg.setAttribute("viewBox", `${layout.left} ${top} ${layout.width} ${bottom - top}`);
   const most = layout === layouts[0] ? layout.width : layout.width * 1.2;
   svg.style.cssText = `display:${bottom > top ? "block" : "none"};width:100%;height:auto;`
-    + `min-width:${layout.least}px;max-width:${most}px;margin:0${layout.track.isTall ? " auto" : ""}`;
+    + `min-width:${layout.least}px;max-width:${most}px;`
+    + `margin:0${layout.track.isTall ? " auto" : ""}`;
   return most;
 }
 
-/** Returns a function that makes svg show a list of shapes, and keeps those that it shows already. */
+/** Returns a function that makes svg show a list of shapes, keeping those it already shows. */
 function painter(svg) {
   let shown = [];
   return shapes => {

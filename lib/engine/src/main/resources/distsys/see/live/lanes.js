@@ -1,6 +1,6 @@
 // After player.js. What the player needs of a layout that PlayerTrack.java describes.
 
-/** Its ticks, moments and notice, and its span if it is a time axis. `most` is its largest width. */
+/** Its ticks, moments and notice, and the span of a time axis. `most` is its largest width. */
 function trackOfLayout({left, width, track}, most) {
   const inCss = x => `min(100%, ${most}px) * ${((x - left) / width).toFixed(4)}`;
   const fromMille = ([share, ...rest]) => [share / 1000, ...rest];
@@ -17,8 +17,9 @@ function instantIn({isTall, plot: [left, top, width, height]}, x, y, isAtNode, v
   const clear = isAtNode ? 15 : 2, right = left + width, bottom = top + height;
   const later = isTall ? `M${left} ${y + clear}H${right}V${Math.max(bottom, y + clear)}H${left}z`
     : `M${x + clear} ${top}V${bottom}H${Math.max(right, x + clear)}V${top}z`;
+  const line = isTall ? `M${left + 40} ${y}H${right}` : `M${x} ${top}V${bottom}`;
   const now = isAtNode ? `<circle class="ds-now" cx="${x}" cy="${y}" r="15"/>`
-    : `<path class="ds-now" d="${isTall ? `M${left + 40} ${y}H${right}` : `M${x} ${top}V${bottom}`}"/>`;
+    : `<path class="ds-now" d="${line}"/>`;
   return `<g>${veils ? `<path class="ds-veil" d="${later}"/>` : ""}${now}</g>`;
 }
 

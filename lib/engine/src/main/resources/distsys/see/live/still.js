@@ -1,7 +1,7 @@
 // After frames.js and lanes.js. The space-time diagram as the library has drawn it, which the
 // viewer shows until the reader asks for something that it lacks.
 
-/** `picture` is the Picture of the same story, whose marks and arrows get their shapes from here. */
+/** `picture` is the same story's Picture, whose marks and arrows get their shapes from here. */
 function Still(svg, story, picture, {definitions, layouts}) {
   const event = seq => story.place.get(Number(seq)) ?? -1;
   const byEnds = new Map(picture.arrows.map(arrow => [`${arrow.s} ${arrow.d}`, arrow]));
@@ -38,12 +38,15 @@ function Still(svg, story, picture, {definitions, layouts}) {
     const moments = trackOfLayout(layout, most).moments
       .map(([share, seq, ...rest]) => [share, event(seq), ...rest]).filter(([, i]) => i >= 0);
 
-    /** [x, y, whether that is its own place]. What has no mark is where the latest one before it is. */
+    /** [x, y, whether that is its own place]. An event without a mark is at the previous mark. */
     function place(i) {
       const own = seen.find(mark => mark.events.includes(i));
       const named = moments.find(([, at]) => at === i);
       if (own) return [own.x, own.y, true];
-      if (named) return [start + named[0] * (stop - start), start + named[0] * (stop - start), false];
+      if (named) {
+        const along = start + named[0] * (stop - start);
+        return [along, along, false];
+      }
       const before = seen.findLast(mark => mark.events[0] < i) ?? seen[0];
       return before ? [before.x, before.y, false] : [start, start, false];
     }
