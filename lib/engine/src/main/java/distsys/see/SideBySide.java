@@ -3,6 +3,7 @@ package distsys.see;
 import distsys.see.canvas.Tokens;
 import distsys.see.canvas.Tone;
 import distsys.see.html.HtmlCard;
+import distsys.see.html.Scripts;
 import distsys.see.spacetime.DiagramContent;
 import distsys.see.spacetime.EventList;
 import distsys.see.spacetime.Page;
@@ -88,9 +89,9 @@ public final class SideBySide implements Shown {
     }
 
     @Override public String html() {
-        return "<div class=\"ds-compare\">" + new HtmlCard("").title(finding()).add(lines()).html()
+        return Scripts.sharing("<div class=\"ds-compare\">" + new HtmlCard("").title(finding()).add(lines()).html()
                 + new Page(picture(a, nameA).diagram()).html(Page.HALF)
-                + new Page(picture(b, nameB).diagram()).html(Page.HALF) + "</div>";
+                + new Page(picture(b, nameB).diagram()).html(Page.HALF) + "</div>");
     }
 
     private String lines() {

@@ -78,6 +78,10 @@ public final class Timeline implements Shown {
         return new Timeline(title, subtitle, key, bars, List.copyOf(order), hints);
     }
 
+    OperationLanes lanes() {
+        return new OperationLanes(content(), hints);
+    }
+
     private Operations content() {
         return new Operations(title, subtitle, key, drawn(bars), drawn(points));
     }
@@ -92,16 +96,16 @@ public final class Timeline implements Shown {
 
     @Override public String svg() {
         var canvas = new SvgCanvas(Sheet.LANES);
-        int height = new OperationLanes(content(), hints).draw(canvas);
+        int height = lanes().draw(canvas);
         return canvas.document(0, Canvas.WIDTH, height, title, text());
     }
 
     @Override public String html() {
-        return new OperationLanes(content(), hints).html();
+        return lanes().html();
     }
 
     @Override public byte[] png() {
-        return PixelCanvas.png(Sheet.LANES, new OperationLanes(content(), hints)::draw);
+        return PixelCanvas.png(Sheet.LANES, lanes()::draw);
     }
 
     @Override public String toString() {

@@ -102,15 +102,21 @@ public final class CastRun {
         return json;
     }
 
+    /** Those of the whole run up to this event, also where the picture leaves them out. */
+    public List<Receipt> receipts(Trace shown, long last) {
+        return receipts(original.events().stream().takeWhile(e -> e.seq() <= last)
+                .map(e -> shown.has(e.seq()) ? shown.event(e.seq()) : e).toList());
+    }
+
     /** Those among these events, in their order. */
     public List<Receipt> receipts(List<Event> events) {
         var receipts = new ArrayList<Receipt>();
         if (casting.followed().isEmpty()) return receipts;
-        var known = new HashSet<List<Object>>();
+        var known = new HashSet<List<String>>();
         for (Event e : events) {
             if (e.kind() != Kind.SEND && e.kind() != Kind.DELIVER) continue;
             for (String value : casting.valuesIn(text(e))) {
-                boolean isNew = known.add(List.of(e.node(), value));
+                boolean isNew = known.add(List.of(e.node().name(), value));
                 if (isNew && e.kind() == Kind.DELIVER) receipts.add(new Receipt(e, value));
             }
         }

@@ -6,9 +6,11 @@ import distsys.see.text.Hash;
 import distsys.see.text.Json;
 import distsys.see.text.Markup;
 import distsys.trace.Packed;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +33,9 @@ public final class Scripts {
     /** Those of its buttons and of its named moments. */
     private static final List<Icon> PLAYERS_ICONS = List.of(Icon.PLAY, Icon.PAUSE, Icon.BACK, Icon.NEXT, Icon.MORE, Icon.CROWN, Icon.CRASH,
             Icon.WARNING, Icon.PARTITION, Icon.HEAL);
+
+    /** The first line of a {@link Script}'s element. */
+    private static final Pattern CARRIED = Pattern.compile("(?<=<script>)/\\*script (\\w+)\\*/.*\\n");
 
     private Scripts() {}
 
@@ -89,6 +94,12 @@ public final class Scripts {
      */
     public static Script script(String css, String... resourceParts) {
         return new Script(() -> function(css, resourceParts));
+    }
+
+    /** The HTML of several pictures, with each script only once. */
+    public static String sharing(String html) {
+        var seen = new HashSet<String>();
+        return CARRIED.matcher(html).replaceAll(copy -> seen.add(copy.group(1)) ? "$0" : "");
     }
 
     /** The script of a run to touch: a function of the element, a way to ask, the first answer, and the cell's memory. */

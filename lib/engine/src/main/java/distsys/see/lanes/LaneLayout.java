@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Where the lanes, bars and arrows of a chart are, in pixels. "Along" is the direction of time, and
@@ -32,6 +33,8 @@ final class LaneLayout {
     static final int BLOCK = 36, STRIP = 12;
     private static final int LONGEST_NAME = 130, NARROWEST_COLUMN = 42, WIDEST_COLUMN = 170;
     private static final int WIDEST_BLOCK = 120;
+    /** The radius of the dots that arrows bend around. */
+    private static final int DOT = 6;
 
     final LaneChart chart;
     final boolean isTall;
@@ -245,8 +248,14 @@ final class LaneLayout {
             if (arrow.fate() == LaneChart.Fate.ARRIVES) places.add(arrow.to());
         }
         return places.stream().filter(place -> place.lane() != LaneChart.NONE && !hasBlock(place))
-                .map(place -> new Point(along(place.at()), across[place.lane()])).distinct()
-                .toList();
+                .flatMap(this::dots).distinct().toList();
+    }
+
+    /** Routes keep clear of dots of one size, so a badge counts as a row of them. */
+    private Stream<Point> dots(Place place) {
+        int more = Math.max(0, reach(point(place)) - DOT);
+        return Stream.of(-more, 0, more)
+                .map(by -> new Point(along(place.at()) + by, across[place.lane()]));
     }
 
     Route route(Arrow arrow) {
@@ -272,7 +281,7 @@ final class LaneLayout {
             case ENTERS -> Route.straight(Math.max(start, x2 - slant), y2 - 26 * side, x2, y2);
             case LEAVES -> Route.straight(x1, y1, Math.min(stop, x1 + slant), y1 + 26 * side);
         };
-        route = route.around(dots, Route.CLEARANCE + 6, start - 6, stop + 6);
+        route = route.around(dots, Route.CLEARANCE + DOT, start - 6, stop + 6);
         return isTall ? route.transposed() : route;
     }
 

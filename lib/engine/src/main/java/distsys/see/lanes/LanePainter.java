@@ -174,12 +174,11 @@ final class LanePainter {
     /** Names that are wider than their columns take turns on two lines. */
     private void columnName(int index) {
         boolean isStaggered = isStaggered(at);
-        int across = at.across(index), room = isStaggered ? 2 * at.pitch - 8 : at.pitch;
-        room = Math.min(room, 2 * Math.min(at.right - across, across - Canvas.MARGIN) + 4
-                + (isStaggered ? at.pitch / 2 : 0));
-        String name = SHEET.fit("word", chart.lanes.get(index).name(), room);
+        int across = at.across(index), reach = isStaggered ? at.pitch - 4 : at.pitch / 2;
+        int from = Math.max(Canvas.MARGIN, across - reach), to = Math.min(at.right, across + reach);
+        String name = SHEET.fit("word", chart.lanes.get(index).name(), to - from);
         int width = SHEET.width("word", name);
-        int x = Math.max(Canvas.MARGIN, Math.min(across - width / 2, at.right - width));
+        int x = Math.max(from, Math.min(across - width / 2, to - width));
         canvas.text("word", x, isStaggered && index % 2 == 0 ? -6 - NAME_LINE : -6, name);
     }
 

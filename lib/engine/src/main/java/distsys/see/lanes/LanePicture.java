@@ -83,6 +83,11 @@ public final class LanePicture {
         return new Point(at.stop, at.across(lane) - ceiling);
     }
 
+    /** The same for its time axis. */
+    public Point endOfAxis() {
+        return new Point(at.stop, floor - ceiling + TimeAxis.TRACK);
+    }
+
     /** Returns where it ends. */
     public int draw(Canvas canvas, int top) {
         canvas.open("lanes", "", 0, top - ceiling, Map.of("data-missing", "" + missing()));

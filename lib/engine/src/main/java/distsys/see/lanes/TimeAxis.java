@@ -18,7 +18,9 @@ import java.util.List;
  */
 final class TimeAxis {
 
-    private static final int LINE = 16, TRACK = 36, MOMENT = 10, LONGEST_NAME = 190;
+    /** How far the track is below the lanes, in pixels. */
+    static final int TRACK = 36;
+    private static final int LINE = 16, MOMENT = 10, LONGEST_NAME = 190;
 
     /** Words with the room that they take, along. */
     private record Label(String words, int from, int to) {

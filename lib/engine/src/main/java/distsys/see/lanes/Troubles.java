@@ -27,6 +27,8 @@ import java.util.function.ToLongFunction;
 /** Adds a run's crashes, pauses and partitions to a chart, so that all kinds of lanes agree. */
 public final class Troubles {
 
+    private static final List<String> RESTARTS = List.of("restarts");
+
     private final LaneChart chart;
     private final Trace trace;
     private final ToDoubleFunction<Event> instant;
@@ -92,7 +94,10 @@ public final class Troubles {
         var place = new Place(at(e), nodes.indexOf(e.node()));
         if (e.kind() == Kind.RESTART) {
             chart.signs.add(new Sign(place, Tone.REST, Icon.RESTART, ""));
-            chart.tags.add(new Tag(place, "word", Tone.REST, List.of("restarts"), Weight.ORDINARY));
+            // There is no legend, so the icon needs its word once.
+            boolean isFirst = chart.tags.stream().noneMatch(tag -> tag.words().equals(RESTARTS));
+            chart.tags.add(new Tag(place, "word", Tone.REST, RESTARTS,
+                    isFirst ? Weight.DECISIVE : Weight.ORDINARY));
         } else if (e.kind() != Kind.RESUME) {
             Icon icon = e.kind() == Kind.CRASH ? Icon.CRASH : Icon.PAUSE;
             chart.signs.add(new Sign(place, Tone.FAULT, icon, ""));

@@ -48,6 +48,10 @@ public final class Flipbook {
         return this;
     }
 
+    public Scene scene() {
+        return scene;
+    }
+
     private String description() {
         return (sentence(heading.title()) + sentence(Words.both(heading.settings(), heading.subtitle())) + sentence(scene.description()))
                 .strip();

@@ -102,14 +102,15 @@ final class DiagramLanes {
     private void receipts() {
         boolean isExplained = false;
         long last = of.drawn().events().isEmpty() ? -1 : of.drawn().events().getLast().seq();
-        List<Event> events = of.trace().events().stream().takeWhile(e -> e.seq() <= last).toList();
-        for (CastRun.Receipt receipt : of.cast().receipts(events)) {
+        List<String> names = nodes.stream().map(NodeId::name).toList();
+        for (CastRun.Receipt receipt : of.cast().receipts(of.trace(), last)) {
             Event delivery = receipt.delivery();
-            var place = new Place(runs.at(delivery), nodes.indexOf(delivery.node()));
+            var place = new Place(runs.at(delivery), names.indexOf(delivery.node().name()));
+            if (place.lane() < 0) continue;
             String value = receipt.value();
             Tone tone = casting.identities().get(value);
             Icon icon = casting.thing(value);
-            if (place.at() >= 0) {
+            if (runs.of(delivery.seq()) != null) {
                 chart.signs.add(new Sign(place, tone, icon, Casting.initial(value)));
             }
             if (casting.followed().size() > 1) continue;

@@ -179,6 +179,12 @@ final class StoryLanes {
         for (Note note : of.options.notes()) {
             Scene scene = scenes.of(note.seq());
             Anchor anchor = scene != null ? place(scene) : byEnd.get(note.seq());
+            Event e = of.trace().event(note.seq());
+            double at = at(e.time());
+            // A partition or an injected fault is no scene, but can be pointed at all the same.
+            if (anchor == null && !e.isMessage() && at >= 0 && at <= 1) {
+                anchor = new Place(at, e.node() == null ? LaneChart.NONE : nodes.indexOf(e.node()));
+            }
             if (anchor == null) continue;
             pointers.point(anchor, note.label(), note.violation(), step(note.seq()));
         }

@@ -62,6 +62,11 @@ final class StoryRows {
         }
     }
 
+    /** Without it, the states at the ends of the lanes would seem to be those at the end of the run. */
+    void drawClock(Canvas canvas, String clock, Point endOfAxis, int top) {
+        canvas.text("axis", endOfAxis.x() + GAP, top + endOfAxis.y() + 4, SHEET.fit("axis", "at " + clock, aside - GAP));
+    }
+
     /** Returns where the rows end, which is the same after each step. */
     int drawBelow(Canvas canvas, long seq, String clock, int top) {
         if (columns.servers.isEmpty()) return top;

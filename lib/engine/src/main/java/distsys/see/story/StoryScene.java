@@ -51,8 +51,9 @@ final class StoryScene implements LaneScene {
         if (picture.isTall() || rows(width).aside() == 0) {
             return rows(width).drawBelow(canvas, seq, clock(frame), top);
         }
-        rows(width).drawAtEnds(canvas, seq, node -> picture.end(lanes.nodes.indexOf(node)),
-                top - picture.height());
+        int origin = top - picture.height();
+        rows(width).drawAtEnds(canvas, seq, node -> picture.end(lanes.nodes.indexOf(node)), origin);
+        rows(width).drawClock(canvas, clock(frame), picture.endOfAxis(), origin);
         return top;
     }
 

@@ -109,9 +109,13 @@ public final class OperationLanes {
         return new Heading(of.title(), of.subtitle(), "", casting);
     }
 
+    public LanePicture picture(int width) {
+        return chart.picture(width);
+    }
+
     /** Draws it in its card, and returns the height. */
     public int draw(Canvas canvas) {
-        LanePicture picture = chart.picture(Sizes.WIDE);
+        LanePicture picture = picture(Sizes.WIDE);
         int top = heading().height(Sheet.LANES), height = top + picture.height() + 16;
         heading().draw(canvas, height);
         picture.draw(canvas, top);
@@ -126,7 +130,7 @@ public final class OperationLanes {
             words.append("<li>").append(bar.blamed() ? "<b>" + line + "</b>" : line).append("</li>");
         }
         var sizes = new Sizes(Sheet.LANES, of.title(), of.text(), width -> {
-            LanePicture picture = chart.picture(width);
+            LanePicture picture = picture(width);
             return new Sizes.Fitted(picture.width(), canvas -> picture.draw(canvas, 4));
         });
         return HtmlCard.figure(heading(), sizes.html(of.text()),

@@ -71,7 +71,8 @@ const roots = [...document.querySelectorAll(".ds-beliefs." + id)]
 roots.forEach(root => { root.dataset.live = "1"; });
 if (roots.length) {
   const packed = new Blob([bytes(word.slice(word.indexOf(":") + 1))]);
-  new Response(packed.stream().pipeThrough(new DecompressionStream("deflate"))).text().then(text => {
+  const unpacked = packed.stream().pipeThrough(new DecompressionStream("deflate"));
+  new Response(unpacked).text().then(text => {
     const rows = [];
     for (const line of text.split("\n")) {
       const [, k, row, source] = /^(\d+) (\d+) (.*)$/.exec(line) || [];
