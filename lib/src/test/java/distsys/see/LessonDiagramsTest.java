@@ -3,10 +3,6 @@ package distsys.see;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import distsys.see.canvas.Sheet;
-import distsys.see.canvas.SvgCanvas;
-import distsys.see.spacetime.Figure;
-import distsys.see.spacetime.Layout;
 import distsys.see.text.Cut;
 import distsys.see.text.Note;
 import distsys.trace.Event;
@@ -14,7 +10,6 @@ import distsys.trace.Kind;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,10 +17,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("Every space-time diagram of the lessons")
 class LessonDiagramsTest {
-
-    /** DiagramLegend entries, and the shapes that they explain. */
-    private static final Map<String, String> SIGNS = Map.of("lost", "lost", "partition", "band", "paused", "pause", "restart", "up",
-            "crash, then down", "crash", "timer or start", "tk", "the cut", "frontier", "message", "hd");
 
     static List<LessonOutput> diagrams() throws IOException {
         List<LessonOutput> all = LessonOutput.containing("class=\"ds-trace ");
@@ -36,27 +27,26 @@ class LessonDiagramsTest {
     @ParameterizedTest(name = "{0}") @MethodSource("diagrams") @DisplayName("keeps the rules for pictures:")
     void rules(LessonOutput output) throws Exception {
         SpaceTime picture = output.redrawn();
-        var canvas = new SvgCanvas(Sheet.DIAGRAM);
-        String svg = canvas.document(0, Layout.WIDTH, Figure.draw(canvas, picture.diagram(), false), "", "");
-        var measured = new Measured(svg, Sheet.DIAGRAM);
-        var faults = new ArrayList<>(measured.throughDots());
-        faults.addAll(measured.collisions());
-        faults.addAll(unnamed(picture, measured));
-        for (var text : measured.texts) {
-            if (text.words().contains("…") && text.look().endsWith("name")) faults.add(text.words() + " is cut");
-        }
-        SIGNS.forEach((entry, look) -> {
-            boolean onlyInLegend = svg.split("class=\"" + look + "\"", -1).length - 1 <= (look.equals("crash") ? 2 : 1);
-            if (svg.contains(">" + entry + "</text>") && onlyInLegend) faults.add("the legend explains " + entry + ", which is not drawn");
-        });
-        Layout layout = picture.diagram().layout();
-        if (layout.cuts.size() == 1) {
-            Cut cut = layout.cuts.getFirst();
-            long sides = layout.lines.shown().stream().mapToInt(cut::side).filter(side -> side >= 0).distinct().count();
-            if (cut.gaps(layout.lines.shown()).size() >= sides) faults.add("one partition has several bands");
-        }
+        var faults = new ArrayList<String>();
+        for (int width : Stills.WIDTHS) faults(picture, width).forEach(fault -> faults.add(width + " px: " + fault));
         assertEquals(List.of(), faults);
-        assertEquals(0, picture.diagram().captions().missing, "decisive labels without room");
+    }
+
+    private static List<String> faults(SpaceTime picture, int width) throws Exception {
+        Measured measured = Stills.of(picture, width);
+        var faults = new ArrayList<>(measured.throughDots());
+        faults.addAll(measured.illegible());
+        faults.addAll(unnamed(picture, measured));
+        for (String kind : List.of("callout", "speech harm", "fault")) {
+            for (String words : measured.labels(kind)) if (words.contains("…")) faults.add(words + " is cut");
+        }
+        List<Cut> cuts = Cut.of(picture.trace());
+        if (cuts.size() == 1) {
+            long sides = picture.diagram().nodes().stream().mapToInt(cuts.getFirst()::side).filter(side -> side >= 0).distinct().count();
+            if (measured.tears.size() >= Math.max(1, sides)) faults.add("one partition has several tears");
+        }
+        if (picture.diagram().picture(width).missing() > 0) faults.add("a decisive label has no room");
+        return faults;
     }
 
     /** Each type of message needs a name, among those that arrive and among those that are lost; so does each note. */

@@ -52,6 +52,8 @@ record LessonOutput(String name, String text, String html) {
             long seq = note.get(0).asLong();
             picture = note.get(2).asBoolean() ? picture.violation(seq, note.get(1).asText()) : picture.mark(seq, note.get(1).asText());
         }
+        JsonNode followed = options.path("cast").path("followed");
+        if (!followed.isEmpty()) picture = picture.follow(JSON.treeToValue(followed, String[].class));
         if (!options.path("knots").isEmpty()) picture = picture.byStep();
         if (options.path("numbered").asBoolean()) picture = picture.numbered();
         if (options.path("withArguments").asBoolean()) picture = picture.withArguments();

@@ -3,6 +3,7 @@ package distsys.see;
 import static distsys.Lab.cluster;
 import static distsys.Lab.ms;
 import static distsys.Lab.seconds;
+import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,20 +12,23 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import distsys.Run;
 import distsys.algo.raft.Options;
 import distsys.algo.raft.Raft;
-import distsys.see.story.Folded;
+import distsys.see.html.Sizes;
+import distsys.see.scene.PlayerTrack;
+import distsys.see.scene.Scene;
 import distsys.see.story.Scenes;
-import distsys.see.story.StoryLayout;
 import distsys.see.text.Log;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
 
 @DisplayName("The story of a run")
 class StoryTest {
@@ -33,11 +37,13 @@ class StoryTest {
         return LessonStoriesTest.svg(story.html());
     }
 
-    /** The text of each row of states: the heading, then each node with its name. */
+    /** The words of each server's state, separated by bars. Rows below the lanes have a heading, and begin with a name. */
     static List<String> rows(RunStory story) throws Exception {
-        var rows = new ArrayList<>(SpaceTimeTest.elements(svg(story), "g", "row").stream().map(Element::getTextContent).toList());
-        var names = SpaceTimeTest.elements(svg(story), "g", "names").getLast().getElementsByTagName("text");
-        for (int i = 0; i < names.getLength(); i++) rows.set(i + 1, names.item(i).getTextContent() + rows.get(i + 1));
+        var rows = new ArrayList<String>();
+        for (Element row : SpaceTimeTest.elements(svg(story), "g", "row")) {
+            NodeList texts = row.getElementsByTagName("text");
+            rows.add(IntStream.range(0, texts.getLength()).mapToObj(i -> texts.item(i).getTextContent()).collect(joining("|")));
+        }
         return rows;
     }
 
@@ -57,7 +63,7 @@ class StoryTest {
             assertTrue(story.text().contains("S2: leader, term 1, from 181 ms to 900 ms."), story.text());
             assertTrue(story.text().contains("S1’s log: 5 entries, the last of term 2, 5 committed."), story.text());
             List<String> words = words(story);
-            assertTrue(words.containsAll(List.of("leader, term 1", "leader, term 2", "crashes", "restarts")), words.toString());
+            assertTrue(words.containsAll(List.of("leader, term 1", "leader, term 2", "crashed", "restarts")), words.toString());
         }
 
         @Test @DisplayName("leaves out what changed nothing, and counts it")
@@ -83,8 +89,8 @@ class StoryTest {
         void terms() throws Exception {
             var given = Options.PAPER.withLogs("1 1 1 4 4 5 5 6 6 6 7 7", "1 1 1 2");
             RunStory logs = cluster(2, () -> new Raft(given)).run(ms(1)).logs("log");
-            assertTrue(rows(logs).get(1).contains("1–8 …"), rows(logs)::toString);
-            assertEquals("n0follower, term 7111445566677", rows(logs.terms()).get(1).replaceAll("▲.*", ""));
+            assertTrue(rows(logs).get(1).startsWith("n0|follower, term 7|1–6|5|Put(x, 7)|"), rows(logs)::toString);
+            assertEquals("n0|follower, term 7|1|1|1|4|4|5|5|6|6|6|7|7", rows(logs.terms()).get(1));
         }
 
         @Test @DisplayName("hides and shows types of messages as it is told")
@@ -99,10 +105,12 @@ class StoryTest {
             Event third = run.events().stream().filter(e -> e.kind() == Kind.DELIVER && e.node().name().equals("S2")
                     && e.type().equals("Put") && e.payload().contains("value=3")).findFirst().orElseThrow();
             List<String> rows = rows(story.select(third.seq()));
-            assertEquals("After #" + third.seq() + ", 876 ms: S2 receives Put(x, 3) from cliententry123", rows.get(0));
-            assertEquals("S2leader, term 11Put(x, 1)1Put(x, 2)1Put(x, 3)", rows.get(2));
-            assertEquals("S3follower, term 11Put(x, 1)1Put(x, 2)matchnext", rows.get(3));
-            assertEquals("S2✗ crashed", rows(story.select(run.trace().ofKind(Kind.CRASH).getFirst().seq())).get(2));
+            Scene scene = story.select(third.seq()).story().flipbook().scene();
+            assertEquals("S2 receives Put(x, 3) from client.", scene.words(scene.keyFrame()));
+            assertEquals("logs at 876 ms|1|2|3", rows.get(0));
+            assertEquals("S2|leader, term 1|1|Put(x, 1)|1|Put(x, 2)|1|Put(x, 3)", rows.get(2));
+            assertEquals("S3|follower, term 1|1|Put(x, 1)|1|Put(x, 2)|match|next", rows.get(3));
+            assertEquals("S2|crashed", rows(story.select(run.trace().ofKind(Kind.CRASH).getFirst().seq())).get(2));
         }
 
         @Test @DisplayName("colours by another field, and writes a number where it changes")
@@ -111,15 +119,17 @@ class StoryTest {
             assertTrue(words.contains("term 1") && words.contains("term 2"), words.toString());
         }
 
-        @Test @DisplayName("folds idle time, and says how much")
-        void folds() {
-            List<Folded.Piece> pieces = new StoryLayout(story.story(), 0).time.pieces();
-            long folded = pieces.stream().filter(Folded.Piece::folded).mapToLong(p -> p.to() - p.from()).sum();
-            assertTrue(folded > run.trace().end() / 2, folded + " ns");
-            for (int i = 1; i < pieces.size(); i++) {
-                assertEquals(pieces.get(i - 1).to(), pieces.get(i).from());
-                assertEquals(pieces.get(i - 1).right(), pieces.get(i).left());
-            }
+        @Test @DisplayName("folds idle time, and says so")
+        void folds() throws Exception {
+            List<PlayerTrack.Step> steps = story.story().flipbook().scene().track(Sizes.WIDE, 0).steps();
+            List<Scenes.Way> ways = story.story().scenes().ways;
+            long slowest = ways.stream().mapToLong(w -> w.end().time() - w.send().time()).max().orElseThrow();
+            double widest = new Measured(svg(story)).arrows.stream()
+                    .mapToDouble(a -> a.pieces().getLast().getX2() - a.pieces().getFirst().getX1()).max().orElseThrow();
+            double toScale = (double) Sizes.WIDE * slowest / run.trace().end();
+            assertTrue(widest > 2 * toScale, widest + " pixels, and " + toScale + " to scale");
+            for (int i = 1; i < steps.size(); i++) assertTrue(steps.get(i - 1).x() <= steps.get(i).x(), "step " + i);
+            assertTrue(words(story).contains("idle time skipped"));
         }
 
         @Test @Tag("slow") @DisplayName("has the same bytes each time, few enough for an output")
@@ -146,7 +156,14 @@ class StoryTest {
         RunStory story = StoryPages.explored().story();
         assertTrue(story.story().title().startsWith("“one works at a time” fails after 6 steps"), story.story().title());
         assertFalse(story.text().matches("(?s).*\\d ms.*"), story.text());
-        assertEquals(List.of("n0workingyes=1", "n1workingyes=1"), rows(story).subList(1, 3));
+        assertEquals(List.of("working|yes 1", "working|yes 1"), rows(story));
+        assertTrue(words(story).contains("at step 6"), "when the nodes were in these states");
+    }
+
+    @Test @DisplayName("can point at a partition, which happens at no node")
+    void partition() throws Exception {
+        RunStory story = SpaceTime.of(Traces.lostUpdate()).story().violation(e -> e.kind() == Kind.CUT, "n3 is alone");
+        assertEquals(List.of("n3 is alone"), new Measured(svg(story)).labels("callout harm"));
     }
 
     @Test @Tag("slow") @DisplayName("of a long run is a part, with the end of its logs, and fits into an output")
@@ -159,7 +176,7 @@ class StoryTest {
         }).run(seconds(3));
         RunStory story = run.story().select(run.events().getLast().seq());
         assertTrue(story.story().subtitle().contains("shown: 50 of "), story.story().subtitle());
-        assertTrue(rows(story).get(1).contains(" …"), rows(story).get(1));
+        assertTrue(rows(story).get(1).matches("n0\\|[^|]+\\|1–\\d+\\|.*"), rows(story).get(1));
         int size = story.html().length() + story.png().length * 4 / 3 + story.text().length();
         assertTrue(size < 200_000, size + " bytes");
     }
@@ -182,7 +199,7 @@ class StoryTest {
     @Test @Tag("slow") @DisplayName("keeps the rules for pictures")
     void rules() throws Exception {
         for (RunStory story : List.of(StoryPages.crash().story(), StoryPages.partition().story(), StoryPages.explored().story())) {
-            assertEquals(List.of(), LessonStoriesTest.faults(svg(story)));
+            assertEquals(List.of(), LessonStoriesTest.faults(story.html()));
             for (Scenes.Way w : story.story().scenes().ways) {
                 String name = w.send().type().replace("\"", "");
                 assertTrue(words(story).stream().anyMatch(text -> text.contains(name)), name + " has no label");

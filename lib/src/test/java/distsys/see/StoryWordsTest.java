@@ -16,9 +16,8 @@ import distsys.Run;
 import distsys.algo.raft.Raft;
 import distsys.model.Node;
 import distsys.model.NodeId;
-import distsys.see.canvas.Labels;
 import distsys.see.html.HtmlCard;
-import distsys.see.story.StoryLayout;
+import distsys.see.html.Sizes;
 import distsys.see.text.Palette;
 import distsys.trace.Event;
 import distsys.trace.Kind;
@@ -67,7 +66,7 @@ class StoryWordsTest {
     private final RunStory story = RUN.story();
 
     private static List<String> faults(RunStory story) throws Exception {
-        return LessonStoriesTest.faults(LessonStoriesTest.svg(story.html()));
+        return LessonStoriesTest.faults(story.html());
     }
 
     @Test @DisplayName("give the colour of leaders to an active node, and to no value that does not lead")
@@ -80,36 +79,37 @@ class StoryWordsTest {
     @Test @DisplayName("wrap a long quote, and reword it or leave it out as the author says")
     void quotes() throws Exception {
         assertEquals(List.of(), faults(story));
-        assertEquals(3, words(story).stream().filter(line -> line.endsWith("so”")).count());
-        for (Labels.Placed p : story.story().names().placed) assertTrue(p.box().width() <= 266, p.text());
+        Measured picture = Stills.of(story, Sizes.WIDE);
+        assertEquals(3, picture.labels("speech").stream().filter(quote -> quote.matches("has stored .* to say so")).count());
+        assertTrue(picture.words("lb").stream().noneMatch(line -> line.matches("has stored .* to say so")), "on one line");
         RunStory reworded = story.quotes(quote -> quote.contains("first") ? "stored" : "");
-        assertEquals(List.of("“stored”", "“stored”"), words(reworded).stream().filter(line -> line.contains("“")).toList());
+        assertEquals(List.of("stored", "stored"), Stills.of(reworded, Sizes.WIDE).labels("speech"));
         assertNotEquals(story.text(), reworded.text());
     }
 
     @Test @DisplayName("write the entries of a short log in full, or in the author's words")
     void entries() throws Exception {
-        assertTrue(rows(story).get(1).endsWith("1\"the second of two long entries\""), rows(story).get(1));
-        assertEquals("n0active1first1second", rows(story.entries(entry -> entry.split(" ")[1])).get(1));
+        assertTrue(rows(story).get(1).endsWith("1|\"the second of two long entries\""), rows(story).get(1));
+        assertEquals("active|1|first|1|second", rows(story.entries(entry -> entry.split(" ")[1])).getFirst());
     }
 
     @Test @DisplayName("name values and choose fields as the author says")
     void naming() throws Exception {
         RunStory named = story.naming("standby", "waits its turn");
-        assertEquals("n2waits its turn", rows(named.fields()).get(3));
-        assertEquals("n2waits its turnheard=2", rows(named.fields("heard")).get(3));
+        assertEquals("waits its turn", rows(named.fields()).getLast());
+        assertEquals("waits its turn|heard 2", rows(named.fields("heard")).getLast());
         assertEquals("no line is coloured as idle; the values are [standby, active]",
                 assertThrows(IllegalArgumentException.class, () -> story.naming("idle", "resting")).getMessage());
         assertThrows(IllegalArgumentException.class, () -> story.fields("seen"));
     }
 
-    @Test @DisplayName("end a lost message in the one band of its partition, where it can be marked")
+    @Test @DisplayName("end a lost message in the one tear of its partition, where it can be marked")
     void lost() throws Exception {
         RunStory marked = story.mark(e -> e.kind() == Kind.DROP, "n1 misses it");
-        StoryLayout at = marked.story().names().at;
+        Measured picture = Stills.of(marked, Sizes.WIDE);
         Event drop = RUN.trace().ofKind(Kind.DROP).getFirst();
-        assertEquals(1, at.barriers.size());
-        assertEquals(at.barriers.getFirst().line().y1(), at.place(drop.seq()).y());
+        assertEquals(1, picture.tears.size());
+        assertTrue(picture.tears.getFirst().contains(picture.crosses.getFirst()));
         assertTrue(words(marked).contains("n1 misses it") && words(marked).stream().anyMatch(line -> line.startsWith("partition")));
         assertEquals(List.of(), faults(marked));
         assertTrue(story.select(drop.seq()).story().chosen().seq() < drop.seq(),
@@ -131,7 +131,9 @@ class StoryWordsTest {
         RunStory election = cluster(3, Raft::new).seed(1).run(ms(400)).story();
         List<String> words = words(election);
         assertTrue(words.contains("leader, term 1"), words.toString());
-        for (String absent : List.of("empty", "next", "committed entry", "“leader of term 1”")) assertFalse(words.contains(absent), absent);
+        for (String absent : List.of("empty log", "next", "dashed: not committed", "leader of term 1")) {
+            assertFalse(words.contains(absent), absent);
+        }
     }
 
     @Test @DisplayName("are one sentence if a node fails as it starts")

@@ -30,7 +30,7 @@ class AbridgedTest {
     @Test @DisplayName("has the chosen rows in the chosen order, and is read back equal from its page")
     void rows() {
         SpaceTime part = whole.rows("n2", "n1");
-        assertEquals("[n2, n1]", part.diagram().layout().lines.shown().toString());
+        assertEquals("[n2, n1]", part.diagram().nodes().toString());
         assertTrue(part.trace().has(6) && !part.trace().has(5), "the message to n3 is gone");
         assertEquals("n1 → n2", part.trace().event(6).from() + " → " + part.trace().event(6).to());
         assertEquals(part.trace(), Trace.parse(part.html()));

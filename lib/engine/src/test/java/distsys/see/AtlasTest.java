@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.Lab;
-import distsys.see.spacetime.Layout;
+import distsys.see.canvas.Canvas;
 import distsys.trace.History;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +54,7 @@ class AtlasTest {
         while (found.find()) boxes.add(new int[] {Integer.parseInt(found.group(1)), Integer.parseInt(found.group(2)), Integer.parseInt(found.group(3)), Integer.parseInt(found.group(4))});
         assertEquals(16, boxes.size());
         for (int[] a : boxes) {
-            assertTrue(a[0] - a[2] >= Layout.MARGIN && a[0] + a[2] <= Layout.WIDTH - Layout.MARGIN);
+            assertTrue(a[0] - a[2] >= Canvas.MARGIN && a[0] + a[2] <= Canvas.WIDTH - Canvas.MARGIN);
             for (int[] b : boxes) if (a != b && a[1] == b[1]) assertTrue(Math.abs(a[0] - b[0]) >= a[2] + b[2] + 8, a[0] + " and " + b[0]);
         }
     }

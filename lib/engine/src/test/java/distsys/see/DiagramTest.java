@@ -9,8 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import distsys.Lab;
 import distsys.model.Node;
 import distsys.model.NodeId;
-import distsys.see.canvas.Sheet;
-import distsys.see.spacetime.Network;
 import distsys.see.spacetime.States;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
@@ -27,7 +25,7 @@ class DiagramTest {
     }
 
     private static Measured measured(SpaceTime picture) throws Exception {
-        return new Measured(picture.svg(), Sheet.DIAGRAM);
+        return new Measured(picture.svg());
     }
 
     /** The straight line from A to C meets B's only event. */
@@ -50,9 +48,8 @@ class DiagramTest {
         Trace trace = Traces.random(5, 4, 200);
         long seq = trace.ofKind(Kind.DELIVER).get(20).seq();
         Measured picture = measured(SpaceTime.of(trace).violation(seq, words));
-        assertEquals(words,
-                String.join(" ", picture.texts.stream().filter(t -> t.look().equals("badname")).map(Measured.Text::words).toList()));
-        assertEquals(List.of(), picture.collisions());
+        assertEquals(List.of(words), picture.labels("callout harm"));
+        assertEquals(List.of(), picture.illegible());
     }
 
     @Test @DisplayName("a lost message can be marked, by a test instead of a number, and a mark can get other words")
@@ -64,12 +61,14 @@ class DiagramTest {
         assertThrows(IllegalStateException.class, () -> picture.relabel("nothing"));
     }
 
-    @Test @DisplayName("one partition is one band")
-    void oneBand() {
+    @Test @DisplayName("one partition is one tear, between its sides")
+    void oneTear() throws Exception {
         SpaceTime picture = of("r0 r1 Ann Bob", "0 0 - cut - - r0 Ann / r1 Bob\n1 9 r0 log - - \"alone\"\n");
-        assertEquals("[r0, Ann, r1, Bob]", picture.diagram().layout().lines.shown().toString());
-        assertEquals(1, new Network(picture.diagram().layout()).barriers().size());
-        assertTrue(picture.svg().contains("partition: r0, Ann | r1, Bob"));
+        Measured drawn = measured(picture);
+        assertEquals(List.of("Ann", "r0", "r1", "Bob"), drawn.labels("head"));
+        assertEquals(1, drawn.tears.size());
+        assertTrue(drawn.lanes().get(1) < drawn.tears.getFirst().getMinY() && drawn.tears.getFirst().getMaxY() < drawn.lanes().get(2));
+        assertEquals(List.of("partition"), drawn.labels("words fault"));
     }
 
     @Test @DisplayName("a partition in one direction says which")
@@ -80,7 +79,8 @@ class DiagramTest {
     @Test @DisplayName("a node that crashed before the part that is shown is drawn as down")
     void down() throws Exception {
         String svg = of("A B", "0 1 A crash - -\n1 9 B log - - \"alone\"\n").between(5_000_000, 9_000_000).svg();
-        assertEquals(1, SpaceTimeTest.elements(svg, "path", "life").size());
+        assertEquals(1, SpaceTimeTest.elements(svg, "path", "down").size());
+        assertEquals(List.of("crashed"), new Measured(svg).labels("words fault"));
     }
 
     @Test @DisplayName("the time axis leaves out silence at its ends, and says so, unless a time was chosen or something there is marked")
@@ -120,7 +120,7 @@ class DiagramTest {
                 4 6 B log - - "recorded"
                 5 8 B deliver 2 A>B Crossing
                 """), picture = run.cut(3, 4);
-        assertEquals(List.of("m faint", "m hot"),
+        assertEquals(List.of("m rest faint", "m rest hot"),
                 SpaceTimeTest.elements(picture.svg(), "g", "m").stream().map(g -> g.getAttribute("class")).toList());
         assertTrue(picture.svg().contains(">Crossing<") && !picture.svg().contains(">Early<"));
         assertTrue(picture.text().contains("A cut runs through #3, #4."), picture.text());

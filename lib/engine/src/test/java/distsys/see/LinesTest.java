@@ -38,10 +38,11 @@ class LinesTest {
     }
 
     @Test @DisplayName("stands close below the one before, in the picture and in the page that is live")
-    void drawn() {
+    void drawn() throws Exception {
         SpaceTime picture = SpaceTime.of(asking(null));
-        var layout = picture.diagram().layout();
-        assertEquals(layout.rowHeight, layout.y(NODES.get(4)) - layout.y(NODES.get(1)));
+        List<Double> lanes = new Measured(picture.svg()).lanes();
+        assertEquals(3, lanes.size());
+        assertEquals(lanes.get(1) - lanes.get(0), lanes.get(2) - lanes.get(1));
         assertFalse(picture.svg().contains("lin-kv"), "a service that nobody asks");
         assertTrue(picture.text().startsWith("space-time diagram: 3 nodes, 1 message."), picture.text());
         assertTrue(picture.html().contains("\"lines\":[0,1,4]"));

@@ -61,7 +61,7 @@ class SizesTest {
     void graph() {
         var graph = StateGraph.<Integer>from(0, n -> Map.of(n < 7 ? "on" : "back", (n + 1) % 8)).label(n -> "state " + n);
         isWhole(graph, "state 0", "state 7", "on", "back");
-        assertTrue(graph.html().endsWith("</details></figure>"));
+        assertTrue(graph.html().endsWith("</details>" + Sizes.inliner(graph.html()) + "</figure>"));
     }
 
     @Test @DisplayName("has a time line with a column for each client")

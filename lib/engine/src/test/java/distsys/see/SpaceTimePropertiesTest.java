@@ -3,7 +3,6 @@ package distsys.see;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import distsys.model.NodeId;
-import distsys.see.canvas.Sheet;
 import distsys.trace.Causality;
 import distsys.trace.Event;
 import distsys.trace.Kind;
@@ -23,14 +22,14 @@ class SpaceTimePropertiesTest {
     @Label("has no label on another, on a dot or on an arrow")
     void labels(@ForAll @LongRange(min = 0, max = 1_000_000) long seed) throws Exception {
         String svg = SpaceTime.of(Traces.random(seed, 2 + (int) (seed % 7), 20 + (int) (seed % 150))).svg();
-        assertEquals(List.of(), new Measured(svg, Sheet.DIAGRAM).collisions(), "seed " + seed);
+        assertEquals(List.of(), new Measured(svg).illegible(), "seed " + seed);
     }
 
     @Property(tries = 60, seed = "1")
     @Label("of a short run has no arrow through a third node's dot")
     void dots(@ForAll @LongRange(min = 0, max = 1_000_000) long seed) throws Exception {
         String svg = SpaceTime.of(Traces.random(seed, 3 + (int) (seed % 3), 40)).svg();
-        assertEquals(List.of(), new Measured(svg, Sheet.DIAGRAM).throughDots(), "seed " + seed);
+        assertEquals(List.of(), new Measured(svg).throughDots(), "seed " + seed);
     }
 
     @Property(tries = 20, seed = "1")
@@ -41,7 +40,8 @@ class SpaceTimePropertiesTest {
         Causality causality = Causality.of(trace);
         for (Element mark : SpaceTimeTest.elements(SpaceTime.of(trace).select(selected.seq()).svg(), "g", "e")) {
             Event e = trace.event(Long.parseLong(mark.getAttribute("data-seq")));
-            String expected = !selected.kind().atNode() ? "" : e.equals(selected) ? " s" : causality.before(e, selected) ? " p" : causality.before(selected, e) ? " f" : " x";
+            String expected = !selected.kind().atNode() ? " shown" : e.equals(selected) ? " s"
+                    : causality.before(e, selected) ? " p" : causality.before(selected, e) ? " f" : " x";
             assertEquals("e" + expected, mark.getAttribute("class"), e + " seen from " + selected);
         }
     }

@@ -12,7 +12,6 @@ import distsys.Cluster;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Fault;
-import distsys.see.canvas.Sheet;
 import distsys.see.spacetime.Warp;
 import distsys.trace.Kind;
 import java.util.List;
@@ -56,17 +55,17 @@ class TeachingDefaultTest {
 
     private static final SpaceTime QUICK = calls(1).run().spaceTime(), FIRST = calls(1).run(ms(200)).spaceTime();
 
-    private static int narrowest(SpaceTime picture) {
-        return picture.diagram().layout().arrows.stream().mapToInt(a -> a.route().x2() - a.route().x1()).min().orElseThrow();
+    private static int narrowest(SpaceTime picture) throws Exception {
+        return new Measured(picture.svg()).arrows.stream()
+                .mapToInt(a -> (int) (a.pieces().getLast().getX2() - a.pieces().getFirst().getX1())).min().orElseThrow();
     }
 
     private static List<String> words(SpaceTime picture, String look) throws Exception {
-        return new Measured(picture.svg(), Sheet.DIAGRAM).texts.stream().filter(t -> t.look().equals(look)).map(Measured.Text::words)
-                .toList();
+        return new Measured(picture.svg()).words(look);
     }
 
     @Test @DisplayName("gives squeezed messages room to slant, and says that time is not to scale")
-    void squeezed() {
+    void squeezed() throws Exception {
         assertTrue(narrowest(QUICK.toScale()) <= 2 && narrowest(QUICK) >= 40, narrowest(QUICK) + " pixels");
         assertTrue(QUICK.svg().contains(NOTICE) && QUICK.text().contains("Time is not to scale."));
         assertFalse(QUICK.toScale().svg().contains("not to scale"));
@@ -99,11 +98,12 @@ class TeachingDefaultTest {
         assertTrue(words(QUICK.saying(text -> "ring(twice)"), "lb").contains("ring(twice)"));
     }
 
-    @Test @DisplayName("numbers only the events that are pointed at")
+    @Test @DisplayName("numbers only the events that are pointed at without words")
     void numbers() throws Exception {
         long done = QUICK.trace().ofKind(Kind.DELIVER).get(1).seq();
         assertEquals(List.of(), words(QUICK, "num"));
-        for (SpaceTime picture : List.of(QUICK.mark(done, "done"), QUICK.select(done), QUICK.cut(done))) {
+        assertEquals(List.of(), words(QUICK.mark(done, "done"), "num"));
+        for (SpaceTime picture : List.of(QUICK.select(done), QUICK.cut(done))) {
             assertEquals(List.of("#" + done), words(picture, "num"));
         }
         assertTrue(words(QUICK.numbered(), "num").size() >= 9);

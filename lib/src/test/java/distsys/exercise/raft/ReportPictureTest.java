@@ -23,7 +23,7 @@ class ReportPictureTest {
     @Test @DisplayName("tells the failing run as a story, in a few steps")
     void story() {
         String html = REPORT.html();
-        assertTrue(html.contains("class=\"ds-story") && !html.contains("class=\"ds-trace"), "the picture");
+        assertTrue(html.contains("class=\"ds-scene ds-story ") && !html.contains("class=\"ds-trace"), "the picture");
         int steps = Integer.parseInt(html.replaceAll("(?s).*The (\\d+) steps? in words.*", "$1"));
         assertTrue(steps * 4 < REPORT.trace().total(), steps + " steps for " + REPORT.trace().total() + " events");
     }

@@ -21,11 +21,11 @@ class PngTest {
 
     @Test @DisplayName("keeps the pale violet of a partition, which is nearly white")
     void band() throws IOException {
-        byte[] png = PixelCanvas.png(Sheet.DIAGRAM, canvas -> {
-            canvas.rectangle("band", 0, 0, 10, 10, 0);
+        byte[] png = PixelCanvas.png(Sheet.LANES, canvas -> {
+            canvas.rectangle("torn", 0, 0, 10, 10, 0);
             return 20;
         });
-        assertEquals(0xf3e8ff, read(png).getRGB(5, 5) & 0xFFFFFF);
+        assertEquals(Tokens.rgb("fault-tint"), read(png).getRGB(5, 5) & 0xFFFFFF);
     }
 
     @Test @DisplayName("keeps every colour that was painted with, however few shades it has")

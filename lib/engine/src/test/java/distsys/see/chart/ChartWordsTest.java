@@ -12,6 +12,7 @@ import distsys.see.canvas.Nudge;
 import distsys.see.canvas.Route;
 import distsys.see.canvas.Sheet;
 import distsys.see.canvas.SvgCanvas;
+import distsys.see.canvas.Tokens;
 import distsys.see.html.Sizes;
 import java.util.List;
 import java.util.Random;
@@ -58,7 +59,8 @@ class ChartWordsTest {
     void band() {
         var chart = Chart.of("x").band("interval", XS, new double[] {0, 1}, new double[] {2, 3}).line("true", XS, XS);
         assertTrue(only(chart, "interval").box().y() > only(chart, "true").box().y() + 290);
-        assertEquals(2, Pattern.compile("fill=\"#0072b2\" fill-opacity=\"0.16\"").matcher(chart.svg()).results().count());
+        String tint = "fill=\"#%06x\" fill-opacity=\"0.16\"".formatted(Tokens.rgb("id1"));
+        assertEquals(2, Pattern.compile(tint).matcher(chart.svg()).results().count());
     }
 
     @Test @DisplayName("give a label a dot, unless there is a marker")

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import distsys.see.DecodedHtml;
 import distsys.see.canvas.Canvas;
 import distsys.see.canvas.Sheet;
+import distsys.see.html.Sizes;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -31,9 +32,10 @@ class FlipbookTest {
         }
     }
 
-    @Test void theStillIsTheKeyFrameAndOneFrameNeedsNoScript() {
+    @Test void theStillIsTheKeyFrameAndOneFrameNeedsNoPlayer() {
         assertTrue(new Flipbook(new Noise(5, 3), SHEET, "Title", "").html().contains("<img alt=\"Title. Noise 3.\""));
-        assertFalse(new Flipbook(new Noise(1, 0), SHEET, "Title", "").html().contains("<script"));
+        String still = new Flipbook(new Noise(1, 0), SHEET, "Title", "").html();
+        assertFalse(still.replace(Sizes.inliner(still), "").contains("<script"), "a script other than the one for the font");
     }
 
     @Test void thinningKeepsTheFirstTheKeyAndTheLastFrame() {
