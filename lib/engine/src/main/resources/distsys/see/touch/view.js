@@ -1,11 +1,14 @@
 // Lets a reader reach into a cluster view: offers changes to its inspector, and gives its player the film of the changed run.
 
-const root = host.querySelector(".ds-view"), [title, subtitle] = root.children, status = statusLine();
+const root = host.querySelector(".ds-view"), title = root.firstChild, status = statusLine();
+/** The author's subtitle and the counts, either of which may be missing, are only true of the run as it was. */
+const subtitles = root.querySelectorAll(":scope > :nth-child(2):not([class]), :scope > .ds-inspect > p");
+const counts = make("div", {"class": "ds-note"});
 const summary = make("div", {role: "status"}), java = make("p", {"class": "ds-note"});
 const undo = button("Undo", () => retreat(tried.length - 1)), reset = button("Start over", () => retreat(1));
 const buttons = make("div", {"class": "ds-bar"}, undo, reset);
 /** The run as it was, then one run for each thing that the reader did. */
-const tried = [{changes: [], deeds: [], title: title.textContent, subtitle: subtitle.textContent, claims: [],
+const tried = [{changes: [], deeds: [], title: [...title.childNodes], claims: [],
   still: [...root.querySelector(".ds-still").childNodes]}];
 let isWaiting = false;
 
@@ -58,8 +61,9 @@ function retreat(count) {
 
 function show() {
   const run = tried.at(-1), isChanged = tried.length > 1, hadFocus = root.contains(document.activeElement);
-  title.textContent = run.title;
-  subtitle.textContent = run.subtitle;
+  title.replaceChildren(...[run.title].flat());
+  for (const line of subtitles) line.hidden = isChanged;
+  counts.textContent = run.subtitle ?? "";
   root.player.load(run.film ?? root.player.original, run.position);
   const still = root.querySelector(".ds-still");
   still.replaceChildren(...run.still ?? []);
@@ -116,7 +120,9 @@ function offerChanges() {
   root.querySelector(".ds-film").addEventListener("click", () => root.querySelector(".ds-panel > *")?.scrollIntoView({block: "nearest"}));
   java.textContent = invitation();
   buttons.hidden = true;
-  root.append(make("div", {"class": "ds-changes"}, summary, buttons, java, status));
+  const inspect = root.querySelector(".ds-inspect");
+  inspect.append(counts);
+  inspect.before(make("div", {"class": "ds-changes"}, summary, buttons, java, status));
   root.player.refresh();
   host.dataset.shown = 0;
 }
