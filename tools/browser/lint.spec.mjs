@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { ESLint } from 'eslint';
 import { expect, root, test } from './fixtures.mjs';
+import { OUTLINES, outlines } from './icons.mjs';
 import { lintConfig, PICTURES } from './lint-config.mjs';
 
 let scripts, eslint;
@@ -19,6 +20,10 @@ test('ESLint accepts every script', async () => {
   const results = await eslint.lintFiles(scripts);
   expect(results.flatMap(({ filePath, messages }) =>
     messages.map(({ line, message }) => `${relative(root, filePath)}:${line}: ${message}`))).toEqual([]);
+});
+
+test('the committed icons are those of the pinned package', () => {
+  expect(readFileSync(OUTLINES, 'utf8'), 'run node tools/browser/icons.mjs').toBe(outlines());
 });
 
 async function findings(filePath, text) {

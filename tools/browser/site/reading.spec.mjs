@@ -98,15 +98,15 @@ test('a reader who moves before the scripts have loaded gets a page whose positi
 });
 
 test('the dark theme includes the pictures and is remembered; print is light, unfolded and has no buttons', async ({ page }) => {
-  const picture = page.locator('.shown').first();
+  const picture = page.locator('.shown .tex2jax_ignore').first();
   await page.goto(FIRST_PAGE);
   await page.locator('button.theme').click();
   await page.reload();
   await expectKernel(page, 'off');
-  await expect(picture).toHaveCSS('filter', /invert/);
+  await expect(picture).toHaveCSS('background-color', 'rgb(28, 32, 40)');
   await page.emulateMedia({ media: 'print' });
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
-  await expect(picture).toHaveCSS('filter', 'none');
+  await expect(picture).toHaveCSS('background-color', 'rgb(250, 248, 244)');
   await expect(page.getByText('The answer: 2.')).toBeVisible();
   await expect(page.locator('.run-cell:visible')).toHaveCount(0);
 });

@@ -6,7 +6,7 @@ import {
 
 test.use({ viewport: { width: 900, height: 900 } });
 
-const heading = (page) => page.locator('.ds-story g.row').first();
+const heading = (page) => page.locator('.ds-beliefs g.row').first();
 const caption = (page) => page.locator('.ds-says');
 const belief = (page, who, about) => page.locator(`g.go[data-at="${who} ${about}"]`);
 

@@ -25,6 +25,7 @@ export const DISPLAYS = Object.entries({
 });
 
 export const button = (page, name) => page.getByRole('button', { name, exact: true });
+export const inspect = (page) => button(page, 'Inspect').click();
 export const slider = (page) => page.locator('input[type=range]');
 
 /** The element's DOMRect, in CSS pixels from the corner of the window. */

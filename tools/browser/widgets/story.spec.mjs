@@ -1,16 +1,16 @@
 // The story of a run: a picture of a protocol that can be stepped through. distsys.see.StoryPages writes the pages.
 import { expect, pageUrl } from '../fixtures.mjs';
 import {
-  box, button, DISPLAYS, expectAligned, expectNoInjection, expectNoOverflow, expectNoViolations, pollBox, slider, test,
+  box, button, DISPLAYS, expectNoInjection, expectNoOverflow, expectNoViolations, inspect, pollBox, slider, test,
 } from './saved-pages.mjs';
 
-/** The heading of the states, then one row for each server. */
-const rows = (page) => page.locator('.ds-story g.row');
-const heading = (page) => rows(page).first();
+const caption = (page) => page.locator('.ds-says');
+/** Each server's state and log. */
+const states = (page) => page.locator('.ds-panel-below');
 
 async function open(page, name) {
   await page.goto(pageUrl(`${name}.html`));
-  await expect(slider(page)).toBeVisible();
+  await expect(caption(page)).toBeVisible();
 }
 
 /** Finds the step without painting those before it, and takes the last one by keyboard. */
@@ -19,62 +19,53 @@ async function stepTo(page, words) {
     const show = (step) => Object.assign(input, { value: step }).dispatchEvent(new Event('input'));
     for (let step = 0; step <= input.max; step++) {
       show(step);
-      if (document.querySelector('.ds-story g.row').textContent.includes(wanted)) return show(step - 1);
+      if (document.querySelector('.ds-says').textContent.includes(wanted)) return show(step - 1);
     }
   }, words);
   await slider(page).press('ArrowRight');
-  await expect(heading(page)).toContainText(words);
+  await expect(caption(page)).toContainText(words);
 }
 
 test('the leaders and logs of five servers fit in a window 900 px high', async ({ page }) => {
   await open(page, 'story');
-  await expect.poll(() => page.locator('.ds-story svg text').allTextContents())
-    .toEqual(expect.arrayContaining(['leader, term 1', 'leader, term 2', 'crashes', 'restarts']));
-  await pollBox(rows(page).last(), 'bottom').toBeLessThanOrEqual(900);
-  await expect(page.locator('.ds-pane:has(g.row) .names text')).toHaveText(['S1', 'S2', 'S3', 'S4', 'S5']);
-  await expect(rows(page).nth(1)).toHaveText('follower, term 21Put(x, 1)1Put(x, 2)1Put(x, 3)2Put(x, 4)2Put(x, 5)matchnext');
+  await expect.poll(() => page.locator('.ds-frame text').allTextContents())
+    .toEqual(expect.arrayContaining(['leader, term 1', 'leader, term 2', 'restarts']));
+  await pollBox(states(page), 'bottom').toBeLessThanOrEqual(900);
+  await expect(states(page)).toContainText(/S1.*follower, term 2.*Put\(x, 5\).*S2.*S3.*S4.*S5/);
 });
 
-test('a step moves the cursor and the logs', async ({ page }) => {
+test('a named moment, a step and a click each move the ring and the logs', async ({ page }) => {
   await open(page, 'story');
-  await stepTo(page, 'S2 crashes');
-  await expect(rows(page).nth(1)).toHaveText(/^follower, term 1/);
-  await expect(rows(page).nth(2)).toHaveText('✗ crashed');
-  await expectAligned(page.locator('g.cursor'), page.locator('g.e:has(.crash)'));
+  await button(page, 'S2 crashes').click();
+  await expect(caption(page)).toContainText('S2 crashes');
+  await expect(states(page)).toContainText(/S1.*follower, term 1.*S2.*crashed.*S3/);
   await expect(slider(page)).toHaveAttribute('aria-valuetext', /S2 crashes/);
-  await button(page, 'Next ▸').click();
-  await expect(heading(page)).not.toContainText('S2 crashes');
-  await page.locator('g.e:has(.up)').click();
-  await expect(heading(page)).toContainText('S2 restarts');
+  const crash = await box(page.locator('.ds-now'));
+  await button(page, 'Next step').click();
+  await expect(caption(page)).not.toContainText('S2 crashes');
+  await page.mouse.click(crash.x + crash.width / 2, crash.y + crash.height / 2);
+  await expect(caption(page)).toContainText('S2 crashes');
   await slider(page).press('End');
-  await expect(heading(page)).toHaveText(/^At the end/);
-  await expect(button(page, 'Next ▸')).toBeDisabled();
+  await expect(caption(page)).toHaveText(/^At the end/);
+  await expect(button(page, 'Next step')).toBeDisabled();
 });
 
 test("after a partition, the old leader's two entries are marked before they are overwritten", async ({ page }) => {
   await open(page, 'story-partition');
   await stepTo(page, 'S1 receives Append(2, 2, 1');
-  await expect(rows(page).nth(2)).toHaveText(/^[^≠]*(≠[^≠]*){2}$/);
+  await expect(states(page)).toHaveText(/^[^≠]*(≠[^≠]*){2}$/);
 });
 
-for (const width of [640, 360]) {
-  test(`at ${width} px, a counterexample counts steps, and keeps the step and the names in view and legible`, async ({ page }) => {
-    const expectInView = async (...selectors) => {
-      const pane = await box(page.locator('.ds-pane').first());
-      for (const selector of selectors) {
-        await pollBox(page.locator(selector).first(), 'left').toBeGreaterThanOrEqual(pane.left);
-        await pollBox(page.locator(selector).first(), 'right').toBeLessThanOrEqual(pane.right);
-      }
-    };
+for (const width of [640, 390]) {
+  test(`at ${width} px, a counterexample counts steps, and its callout is in view and legible`, async ({ page }) => {
     await page.setViewportSize({ width, height: 900 });
     await open(page, 'story-explored');
-    await expect(heading(page)).toContainText(/step \d+/);
-    await expect(page.locator('.ds-picture')).not.toContainText(/\d ms/);
-    await expectInView('g.chosen', 'g.words .bad', 'g.names');
+    await expect(slider(page)).toHaveAttribute('aria-valuetext', /step \d+/);
+    await expect(page.locator('.ds-flipbook > :not(style)').filter({ hasText: /\d ms/ })).toHaveCount(0);
+    await pollBox(page.locator('.ds-frame .harm text').first(), 'left').toBeGreaterThanOrEqual(0);
+    await pollBox(page.locator('.ds-frame .harm text').first(), 'right').toBeLessThanOrEqual(width);
     const fontPixels = (text) => parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().d;
-    await expect.poll(() => page.locator('text.lb').first().evaluate(fontPixels)).toBeGreaterThanOrEqual(10);
-    await slider(page).press('Home');
-    await expectInView('g.chosen', 'g.names');
+    await expect.poll(() => page.locator('.ds-frame text.lb').first().evaluate(fontPixels)).toBeGreaterThanOrEqual(12);
   });
 }
 
@@ -83,6 +74,7 @@ for (const [name, options] of DISPLAYS) {
     test.use(options);
     test('the story fits and is accessible', async ({ page }) => {
       await open(page, 'story');
+      await inspect(page);
       await page.locator('.ds-text summary').click();
       await expectNoOverflow(page);
       await expectNoViolations(page);

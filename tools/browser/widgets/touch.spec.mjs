@@ -56,7 +56,7 @@ test('one reordering fixes a counterexample of the explorer', async ({ page }) =
 
 test('a failing grade opens as a run to touch', async ({ page }) => {
   const view = await show(page, 'grade'), card = page.locator('distsys-live[name^=touch]');
-  await press(view, 'Step through');
+  await press(view, 'Next step');
   await crashFirstNode(view);
   await expect(view.locator('.ds-changes')).toContainText('You crashed');
   await expect(view.locator('.ds-lead-up'), 'the story is that of the original run').toBeHidden();
@@ -115,6 +115,7 @@ test('in a cluster view, a reader loses a message, starts over, and crashes and 
   await card.locator('.ds-flight').last().click();
   await press(card, 'Lose it');
   await expect(changes).toContainText('You lost “prepare” from shop to bankB.');
+  await press(card, 'Inspect');
   await press(card, 'Diagram');
   await expect(card.locator('.ds-still img[alt*="bankA: aborted"]')).toBeVisible();
   await press(card, 'Start over');
@@ -137,10 +138,10 @@ test('a knob follows the arrow keys', async ({ page }) => {
   await expectAccessible(card, { strict: true });
 });
 
-test('a beginner’s diagram has a slider, and no filters, legend or shading', async ({ page }) => {
+test('a beginner’s diagram has a player, and no filters or shading', async ({ page }) => {
   await show(page, 'simple');
   await page.locator('input[type=range]').fill('12');
-  await expect(page.locator('select, .ds-key, .ds-zoom')).toHaveCount(0);
+  await expect(page.locator('select, .ds-zoom')).toHaveCount(0);
   await expect(page.locator('.ds-live-picture .m.n').first()).toBeAttached();
   await expect(page.locator('.ds-live-picture .m:not(.n)'), 'arrows shaded by causality').toHaveCount(0);
 });

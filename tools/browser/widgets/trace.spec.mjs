@@ -3,7 +3,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, expectSeen, pages, pageUrl } from '../fixtures.mjs';
 import {
-  box, button, DISPLAYS, expectNoInjection, expectNoOverflow, expectNoViolations, pollBox, slider, test,
+  box, button, DISPLAYS, expectNoInjection, expectNoOverflow, expectNoViolations, inspect, pollBox, slider, test,
 } from './saved-pages.mjs';
 
 const FAULT = /cuts|crashes|pauses|fault|lost/;
@@ -11,12 +11,18 @@ const FAULT = /cuts|crashes|pauses|fault|lost/;
 /** What the library says about the same runs. */
 const library = () => JSON.parse(readFileSync(join(pages, 'expected.json'), 'utf8'));
 const caption = (page) => page.locator('.ds-says');
-const next = (page) => button(page, 'Next ▸').click();
+const next = (page) => button(page, 'Next step').click();
 const expectEvent = (page, number) => expect(caption(page)).toHaveText(new RegExp(`^#${number} `));
 
-async function open(page, name, hash = '') {
+async function visit(page, name, hash = '') {
   await page.goto(pageUrl(`${name}.html`) + hash);
   await expect(page.locator('.ds-live-picture :is(g.e, .thin)').first()).toBeAttached();
+}
+
+/** The same with Inspect open. A link to an event opens it too. */
+async function open(page, name, hash = '') {
+  await visit(page, name, hash);
+  if (!hash) await inspect(page);
 }
 
 async function openList(page) {
@@ -103,8 +109,8 @@ test.describe('with 10,000 events', () => {
 
   test('on a phone the picture opens at the violation, with its label in view', async ({ page }) => {
     await page.setViewportSize({ width: 360, height: 800 });
-    await open(page, 'large');
-    const label = page.locator('.ds-live-picture .badname').first();
+    await visit(page, 'large');
+    const label = page.locator('.ds-live-picture .harm text').first();
     await pollBox(label, 'left').toBeGreaterThanOrEqual(0);
     await pollBox(label, 'right').toBeLessThanOrEqual(360);
     await pollBox(label, 'height').toBeGreaterThanOrEqual(13);
@@ -126,8 +132,8 @@ test('every event has the same sentence as in the library', async ({ page }) => 
 
 test('a run that the explorer found counts steps, not time', async ({ page }) => {
   await open(page, 'explored');
-  await expect(page.locator('.ds-live-picture text.axis').nth(0)).toHaveText('start');
-  await expect(page.locator('.ds-live-picture text.axis').nth(1)).toHaveText('step 1');
+  await expect(page.locator('.ds-tick').nth(0)).toHaveText('start');
+  await expect(page.locator('.ds-tick').nth(1)).toHaveText('step 1');
   await expect(page.locator('main')).not.toContainText(/\d m?s\b/);
   await expectSentences(page, library().explored);
 });
@@ -138,7 +144,7 @@ test('picture, slider and five states open at the same event, and fit in 760 px'
   const start = Number(await slider(page).inputValue());
   await expect(slider(page)).toHaveAttribute('aria-valuetext', new RegExp(`^#${start}, `));
   await expect(page.locator('.ds-state caption')).toContainText(`state at #${start}, `);
-  await expect(page.locator('.ds-live-picture .now')).toHaveCount(1);
+  await expect(page.locator('.ds-live-picture .ds-now')).toHaveCount(1);
   await expect(page.locator('.ds-state td', { hasText: '=' })).toHaveCount(5);
   await pollBox(page.locator('.ds-state'), 'bottom').toBeLessThanOrEqual((await box(page.locator('.ds-trace'))).top + 760);
   await next(page);
@@ -197,13 +203,23 @@ test('a compressed time axis matches the still picture, says so, and can be draw
   await button(page, 'show less time').click();
   for (const event of [0, 20, 50, 8]) {
     await slider(page).fill(String(event));
-    await expect(page.locator('.ds-live-picture .now'), `the view follows to event ${event}`).toHaveCount(1);
+    await expect(page.locator('.ds-live-picture .ds-now'), `the view follows to event ${event}`).toHaveCount(1);
   }
   await button(page, 'Whole run').click();
   await button(page, 'To scale').click();
   await expect.poll(deviation).toBeGreaterThan(0.05);
-  await expect(page.locator('.ds-notice')).toHaveCount(0);
+  await expect(page.locator('.ds-notice')).not.toContainText('not to scale');
   await expectNoViolations(page);
+});
+
+test('outside Inspect, a step is a whole handler in plain words, and veils what comes later', async ({ page }) => {
+  await visit(page, 'squeezed');
+  await expect(page.locator('.ds-tools')).toBeHidden();
+  await expect(page.locator('.ds-veil')).toHaveCount(0);
+  await slider(page).press('Home');
+  await next(page);
+  await expect(caption(page)).toHaveText(/^\w+ (sends|receives) /);
+  await expect(page.locator('.ds-veil')).toHaveCount(1);
 });
 
 test('numbers, arguments and fields appear when the reader asks', async ({ page }) => {
@@ -224,7 +240,7 @@ test('numbers, arguments and fields appear when the reader asks', async ({ page 
 });
 
 test('a comparison shows both runs and their first difference', async ({ page }) => {
-  await open(page, 'compare');
+  await visit(page, 'compare');
   await expect(page.locator('.ds-live-picture')).toHaveCount(2);
   await expect(page.locator('.ds-compare')).toContainText('≠');
   await expectNoViolations(page);

@@ -1,6 +1,6 @@
 // Cluster views in saved pages, which distsys.see.view.ViewPages writes. For changing a run, see touch.spec.mjs.
 import { expect, pageUrl } from '../fixtures.mjs';
-import { button, expectNoInjection, expectNoOverflow, expectNoViolations, slider, test } from './saved-pages.mjs';
+import { button, expectNoInjection, expectNoOverflow, expectNoViolations, inspect, slider, test } from './saved-pages.mjs';
 
 const caption = (page) => page.locator('.ds-caption');
 const stage = (page) => page.locator('.ds-stage');
@@ -27,6 +27,7 @@ test('the keyboard steps to a crash and back, and asks why a server leads', asyn
   await stepTo(page, 'ArrowRight', /n1 crashed/);
   const atCrash = await stage(page).textContent();
   await stepTo(page, 'ArrowRight', /n2 .*became leader/);
+  await inspect(page);
   await page.getByRole('combobox', { name: 'Inspect' }).selectOption('n2');
   await button(page, 'Why leader?').press('Enter');
   await expect(page.locator('.ds-panel ol')).toHaveText(/n2 timed out.*replied “yes”.*became leader/);
@@ -41,6 +42,7 @@ test('Play runs to the end and stops', async ({ page }) => {
   await page.clock.install({ time: 0 });
   await open(page, 'commit');
   await page.clock.pauseAt(3_600_000); // only now, because a timer starts the widget
+  await inspect(page);
   await page.getByRole('combobox', { name: 'Speed' }).selectOption('4');
   await button(page, 'Play').click();
   await expect(button(page, 'Pause')).toBeVisible();
@@ -60,6 +62,7 @@ for (const [name, tag] of [['raft', []], ['gfs', []], ['long', '@full'], ['dots'
     await open(page, name);
     await expectNoOverflow(page);
     await expectNoViolations(page.locator('.ds-view'));
+    await inspect(page);
     await button(page, /^(Diagram|Step through)$/).click();
     await expectNoOverflow(page);
     await expectNoViolations(page.locator('.ds-view'));

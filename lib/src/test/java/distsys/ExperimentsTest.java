@@ -19,7 +19,6 @@ import distsys.see.StateTimeline;
 import distsys.trace.Kind;
 import distsys.trace.Span;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Tag;
@@ -103,6 +102,6 @@ class ExperimentsTest {
     @Test void aStoryToleratesAMessageThatWasNeverSent() {
         var story = cluster(3, Raft::new).run(ms(400)).story().violation(e -> e.kind() == Kind.DELIVER, "here");
         assertEquals(story.text(), story.show("InstallSnapshot").text());
-        assertFalse(Arrays.equals(story.png(), story.withoutNumbers().png()));
+        assertFalse(story.html().equals(story.withoutNumbers().html()));
     }
 }

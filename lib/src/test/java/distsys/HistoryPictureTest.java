@@ -136,7 +136,7 @@ class HistoryPictureTest {
 
     @Test @DisplayName("keeps a title as text")
     void hostileTitle() {
-        DecodedHtml.of(dependencies(Story.of("a: append x 1")).title("<script>").html()).assertNowhere("<script>");
+        DecodedHtml.of(dependencies(Story.of("a: append x 1")).title("<script>x").html()).assertNowhere("<script>x");
     }
 
     @Test @DisplayName("comes from a story whose operations may stay open, but not overlap within one client")

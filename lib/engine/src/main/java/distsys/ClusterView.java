@@ -279,7 +279,7 @@ public final class ClusterView extends Copyable<ClusterView> implements Shown {
 
     /** Colours the messages, values and entries that contain one of these words, as {@link distsys.see.SpaceTime#follow} does. */
     public ClusterView follow(String... values) {
-        return adding(extras.with(extras.hints().following(values)));
+        return adding(extras.following(values));
     }
 
     /** Draws these nodes, or followed values, as another thing, as {@link distsys.see.SpaceTime#icon} does. */
@@ -340,7 +340,7 @@ public final class ClusterView extends Copyable<ClusterView> implements Shown {
         if (view == null) {
             view = new View(trace, new Description(title, subtitle, new Description.Cards(colour, badge, log, rows),
                     new Description.Messages(labels, notes, routine, bulk, timers), new Description.Places(tiers, regions, clients, roles),
-                    new Description.Focus(from, to, request, nth, until, opening, still), marks, extras));
+                    new Description.Focus(from, to, request, nth, until, opening, still), marks), extras);
             if (hasCode()) view = opensWithCode ? view.debugging(replay) : view.offering(replay);
         }
         return view;

@@ -79,7 +79,7 @@ public final class Sketch extends Copyable<Sketch> implements Shown {
 
     /** Colours the arrows and the contents that name one of these values, as {@link distsys.see.SpaceTime#follow} does. */
     public Sketch follow(String... values) {
-        return with(sketch -> sketch.extras = extras.with(extras.hints().following(values)));
+        return with(sketch -> sketch.extras = extras.following(values));
     }
 
     /** Draws these boxes as another thing: {@code icon("before after", "cart")}. See {@link distsys.see.SpaceTime#icon}. */
@@ -125,7 +125,8 @@ public final class Sketch extends Copyable<Sketch> implements Shown {
 
     private void labelled(String label) {
         if (links.stream().anyMatch(link -> link.label.equals(label))) return;
-        throw new IllegalArgumentException("no arrow is labelled \"" + label + "\"; the labels are " + links.stream().map(Link::label).toList());
+        throw new IllegalArgumentException("no arrow is labelled \"" + label + "\"; the labels are "
+                + links.stream().map(Link::label).toList());
     }
 
     @Override protected void clearCaches() {

@@ -4,7 +4,6 @@ import static distsys.Lab.cluster;
 import static distsys.Lab.ms;
 import static distsys.Lab.seconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -65,7 +64,7 @@ class PopulationTest {
         var run = cluster(6, Fruit::new).run(ms(1));
         says("6 “ripe = false”", run.population("ripe"));
         says("1 “number = 2”, 3 “other states”", run.population("number"));
-        assertFalse(run.population("ripe").html().contains("<script"));
+        assertEquals("", DecodedHtml.of(run.population("ripe").html()).frames());
     }
 
     @Test

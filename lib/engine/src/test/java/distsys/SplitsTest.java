@@ -2,8 +2,8 @@ package distsys;
 
 import static distsys.Lab.cluster;
 import static distsys.Lab.ms;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +11,7 @@ import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Fault;
 import distsys.run.FaultPlan;
+import distsys.see.DecodedHtml;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -70,10 +71,12 @@ class SplitsTest {
         }
     }
 
-    @Test void isShadedOnlyOnItsSmallerSideInATimeline() {
+    @Test void namesItsSidesInATimelineSinceClientsAreOnNeither() {
         var withClients = THREE.withClients(2, Greeter::new);
-        assertArrayEquals(withClients.partition(AT, UNTIL, 0).run().timeline("leads").png(),
-                withClients.split(AT, UNTIL, 0).run().timeline("leads").png());
+        String split = withClients.split(AT, UNTIL, 0).run().timeline("leads").html();
+        String cut = withClients.partition(AT, UNTIL, 0).run().timeline("leads").html();
+        assertTrue(DecodedHtml.of(split).stills().contains(">partition: n0 | n1, n2<"));
+        assertFalse(DecodedHtml.of(cut).stills().contains(">partition: "));
     }
 
     @Test void atRandomLastsLongAndHealsInTime() {

@@ -116,7 +116,7 @@ class StageVerdictsTest {
 
     @Test void theCommitRunNamesTheRolesButNoFaultClass() throws Exception {
         Attempt attempt = answer("41", "TellsThenWrites").check(2);
-        assertTrue(attempt.run(attempt.shown()).picture().contains("n0 is the coordinator. A client"));
+        assertTrue(attempt.run(attempt.shown()).picture().contains("n0 is the coordinator. A "));
         String story = new View(attempt.shown().finding().trace(), attempt.answer().exercise.view()).text();
         assertTrue(story.contains("A crash in the middle of a method"), story);
         assertFalse(story.contains("CrashInside"), story);

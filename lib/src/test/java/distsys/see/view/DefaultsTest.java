@@ -54,7 +54,7 @@ class DefaultsTest {
 
     private static Playback from(int millis, Run<?> run) {
         int begin = (int) run.events().stream().filter(e -> e.time() < ms(millis).toNanos()).count();
-        return new Playback(run.trace(), Description.NONE, begin, run.events().size());
+        return new Playback(run.trace(), Description.NONE, Extras.NONE, begin, run.events().size());
     }
 
     private static String still(Playback run) {
@@ -78,8 +78,8 @@ class DefaultsTest {
 
     @Test void anEarlierPartitionIsDrawnUnlessItHasHealed() {
         String cut = still(from(8, tickers().partition(ms(1), ms(99), 2).run(ms(15))));
-        assertTrue(cut.split("class=\"wall\"").length > 2, "a wall, besides the one in the legend");
-        assertFalse(still(from(8, tickers().partition(ms(1), ms(5), 2).run(ms(15)))).contains("class=\"wall\""));
+        assertTrue(cut.contains("class=\"tear\""));
+        assertFalse(still(from(8, tickers().partition(ms(1), ms(5), 2).run(ms(15)))).contains("class=\"tear\""));
     }
 
     @Test void theStillReachesALateCrashOrMark() {

@@ -139,7 +139,7 @@ class ViewTest {
     }
 
     private static Playback playback(Run<?> run) {
-        return new Playback(run.trace(), Description.NONE, 0, run.events().size());
+        return new Playback(run.trace(), Description.NONE, Extras.NONE, 0, run.events().size());
     }
 
     @Test void aTimerThatIsSetTwiceInOneHandlerHasOneRing() {
@@ -164,7 +164,7 @@ class ViewTest {
         var none = Description.NONE;
         var cards = new Description.Cards(null, null, null, List.of(new Description.Row("list", Template.exactly("", "list"))));
         var described = new Description(null, null, cards, none.messages(), none.places(), none.focus(), none.marks());
-        Playback played = new Playback(run.trace(), described, 0, run.events().size());
+        Playback played = new Playback(run.trace(), described, Extras.NONE, 0, run.events().size());
         assertNull(played.facesAfter(played.steps.getLast()).get(played.members.all.getFirst()).log());
     }
 

@@ -20,6 +20,7 @@ import distsys.see.view.CallTable;
 import distsys.see.view.Calls;
 import distsys.see.view.Description;
 import distsys.see.view.Evidence;
+import distsys.see.view.Extras;
 import distsys.see.view.View;
 import distsys.trace.Event;
 import distsys.trace.Kind;
@@ -141,7 +142,7 @@ final class CheckedRun implements Experiment {
         Description headed = look.headed(title, look.subtitle(), marks);
         if (!isFailure()) return new View(finding.trace(), headed);
         String[] values = NamedValues.in(finding.detail(), finding.trace());
-        View view = new View(finding.trace(), headed.following(values));
+        View view = new View(finding.trace(), headed, Extras.NONE.following(values));
         boolean isAtEvent = clues.overdue() == null && (!finding.marked().isEmpty() || marks.isEmpty());
         view = view.explaining(new Evidence(answer.type().getSimpleName(), inheritedFields(), finding.shownHeadline(), isAtEvent,
                 clues.events(), clues.overdue(), callsInRun()));

@@ -105,8 +105,8 @@ public final class HtmlCard {
     }
 
     public static String figure(Heading heading, String picture, String summary, String unfolded) {
-        return "<figure class=\"ds-chart tex2jax_ignore mathjax_ignore\" style=\"" + STYLE + "\"><figcaption>" + html(heading) + "</figcaption>"
-                + picture + "<details style=\"margin-top:8px\"><summary style=\"cursor:pointer\">" + summary + "</summary>" + unfolded
-                + "</details>" + Sizes.inliner(picture) + "</figure>";
+        return "<figure class=\"ds-chart tex2jax_ignore mathjax_ignore\" style=\"" + STYLE + "\"><figcaption>" + html(heading)
+                + "</figcaption>" + picture + "<details style=\"margin-top:8px\"><summary style=\"cursor:pointer\">" + summary
+                + "</summary>" + unfolded + "</details>" + Sizes.inliner(picture) + "</figure>";
     }
 }

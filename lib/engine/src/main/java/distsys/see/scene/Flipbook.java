@@ -80,7 +80,8 @@ public final class Flipbook {
         IntFunction<Sizes.Fitted> drawings = width -> new Sizes.Fitted(scene.width(width), canvas -> still(canvas, width, PADDING));
         String stills = (plays ? Sizes.untilLive(sheet, heading.title(), description(), STILLS, drawings)
                 : new Sizes(sheet, heading.title(), description(), PAGE, drawings)).html(text());
-        String frames = plays ? new Frames(scene, sheet).packed(Math.max(LEAST_FOR_FRAMES, PAGE - stills.length() - inspected.length())) : "";
+        int room = Math.max(LEAST_FOR_FRAMES, PAGE - stills.length() - inspected.length());
+        String frames = plays ? new Frames(scene, sheet).packed(room) : "";
         // Not a hash of the packed frames, whose bytes depend on the machine's zlib.
         String id = "df" + Hash.of(text(), scene.words(0), scene.words(scene.frames() / 2));
         return new HtmlCard(classes + " " + id).heading(heading).add(stills).inspect(heading, inspected)

@@ -75,7 +75,8 @@ final class StoryRows {
         int afterName = Canvas.MARGIN + 30 + names + 12, part = Math.min(columns.widestRole, isStacked ? right - afterName : 220);
         int left = isStacked ? Canvas.MARGIN : afterName + Math.max(part, SHEET.width("word", "crashed")) + 16;
         var logs = new LogCells(of, seq, states, columns.cell(right - left), right - left);
-        int body = columns.hasLogs ? LogCells.HEIGHT + (columns.forPointer() > 0 ? LogCells.POINTERS : 6) : columns.fields.isEmpty() ? 0 : 22;
+        int body = columns.hasLogs ? LogCells.HEIGHT + (columns.forPointer() > 0 ? LogCells.POINTERS : 6)
+                : columns.fields.isEmpty() ? 0 : 22;
         int pitch = isStacked ? 28 + body : Math.max(32, body + 2), y = top + (isStacked && columns.hasLogs ? 42 : 28);
         canvas.open("row", "", 0, y - 6, Map.of());
         canvas.text("axis", Canvas.MARGIN, isStacked && columns.hasLogs ? -18 : 0, (columns.hasLogs ? "logs at " : "states at ") + clock);
@@ -113,7 +114,8 @@ final class StoryRows {
     }
 
     private Stream<String> fields(Map<String, String> state) {
-        return columns.hasLogs ? Stream.of() : columns.fields.stream().filter(state::containsKey).map(field -> StoryColumns.field(field, state));
+        return columns.hasLogs ? Stream.of()
+                : columns.fields.stream().filter(state::containsKey).map(field -> StoryColumns.field(field, state));
     }
 
     private void role(Canvas canvas, NodeId node, Map<NodeId, Map<String, String>> states, int x, int base, int room, boolean isSmall) {

@@ -104,14 +104,16 @@ public final class IntervalScene implements LaneScene {
                 chart.tags.add(new LaneChart.Tag(begin, "word", Tone.FAULT, List.of(bar.fact().words()), LaneChart.Weight.DECISIVE));
             } else if (bar.fact().sort() != Sort.DOWN) {
                 boolean isWrong = tracks.get(bar) == 0
-                        && marks.stream().anyMatch(mark -> mark.isWrong() && mark.at() == bar.from() && mark.lane().equals(bar.fact().lane()));
+                        && marks.stream().anyMatch(mark -> mark.isWrong() && mark.at() == bar.from()
+                                && mark.lane().equals(bar.fact().lane()));
                 chart.bars.add(styles.bar(bar, begin, tracks.get(bar), at(bar.to()), label(bar), isWrong));
             }
         }
         for (Arrow arrow : arrows) {
             chart.arrows.add(new LaneChart.Arrow(new LaneChart.Place(at(arrow.from()), lanes.indexOf(arrow.sender())),
                     new LaneChart.Place(at(arrow.to()), lanes.indexOf(arrow.receiver())),
-                    arrow.isLost() ? LaneChart.Fate.LOST : LaneChart.Fate.ARRIVES, arrow.isLost() ? troubles.wall(arrow.end()) : LaneChart.NONE,
+                    arrow.isLost() ? LaneChart.Fate.LOST : LaneChart.Fate.ARRIVES,
+                    arrow.isLost() ? troubles.wall(arrow.end()) : LaneChart.NONE,
                     styles.tone(arrow, cast.tone(arrow.end())), cast.isReply(arrow.end()), List.of(arrow.words()),
                     LaneChart.Weight.ORDINARY, "", Map.of()));
         }

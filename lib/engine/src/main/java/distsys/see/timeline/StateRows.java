@@ -51,7 +51,8 @@ public final class StateRows implements LaneScene {
         this.casting = casting;
         List<Span> all = Span.of(trace, fields);
         spans = all.stream().filter(span -> span.to().toNanos() >= from && span.from().toNanos() <= to).toList();
-        List<NodeId> known = Lines.of(trace).shown().stream().filter(node -> all.stream().anyMatch(span -> span.node().equals(node))).toList();
+        List<NodeId> known = Lines.of(trace).shown().stream()
+                .filter(node -> all.stream().anyMatch(span -> span.node().equals(node))).toList();
         nodes = known.stream().limit(ROWS).toList();
         palette = new Palette(fields.getFirst(), all.stream().limit(known.size()).map(this::state).toList(),
                 all.stream().map(this::state).distinct().toList(), Map.of());

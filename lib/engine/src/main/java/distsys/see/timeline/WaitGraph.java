@@ -53,7 +53,8 @@ final class WaitGraph {
         var seats = new ArrayList<Route.Point>();
         for (int i = 0; i < count; i++) {
             double angle = 2 * Math.PI * i / count - (count == 2 ? Math.PI : Math.PI / 2);
-            seats.add(new Route.Point(x + (int) Math.round(ring * StrictMath.cos(angle)), y + (int) Math.round(ring * StrictMath.sin(angle))));
+            seats.add(new Route.Point(x + (int) Math.round(ring * StrictMath.cos(angle)),
+                    y + (int) Math.round(ring * StrictMath.sin(angle))));
         }
         List<Edge> cycle = cycle();
         canvas.open("graph", "", 0, 0, Map.of());
@@ -66,7 +67,8 @@ final class WaitGraph {
         }
         canvas.close();
         for (int i = 0; i < count; i++) party(canvas, names.get(i), casting, seats.get(i), radius, isLabelled);
-        String verdict = !cycle.isEmpty() ? "the wait-for graph: deadlock" : edges.isEmpty() ? "no one is waiting now" : "the wait-for graph";
+        String verdict = !cycle.isEmpty() ? "the wait-for graph: deadlock"
+                : edges.isEmpty() ? "no one is waiting now" : "the wait-for graph";
         canvas.open(cycle.isEmpty() ? Tone.REST : Tone.HARM);
         centred(canvas, "word", x, top + height - 4, verdict, WIDTH);
         canvas.close();

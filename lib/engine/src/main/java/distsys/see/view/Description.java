@@ -11,18 +11,12 @@ import java.util.function.Predicate;
  * @param title    the finding
  * @param subtitle what was run
  */
-public record Description(String title, String subtitle, Cards cards, Messages messages, Places places, Focus focus, List<Mark> marks,
-                          Extras extras) {
+public record Description(String title, String subtitle, Cards cards, Messages messages, Places places, Focus focus, List<Mark> marks) {
 
     /** Leaves everything to the guess. */
     public static final Description NONE = new Description(null, null, new Cards(null, null, null, null),
             new Messages(List.of(), List.of(), List.of(), List.of(), null), new Places(List.of(), Map.of(), List.of(), Map.of()),
-            new Focus(0, Long.MAX_VALUE, null, 1, null, null, false), List.of(), Extras.NONE);
-
-    /** A description that gives no hints about the cast. */
-    public Description(String title, String subtitle, Cards cards, Messages messages, Places places, Focus focus, List<Mark> marks) {
-        this(title, subtitle, cards, messages, places, focus, marks, Extras.NONE);
-    }
+            new Focus(0, Long.MAX_VALUE, null, 1, null, null, false), List.of());
 
     /** What a node's card shows. */
     public record Cards(Template colour, Template badge, LogStrip log, List<Row> rows) {}
@@ -71,12 +65,6 @@ public record Description(String title, String subtitle, Cards cards, Messages m
 
     /** The same for another run, of which this one's findings may be false. */
     public Description headed(String otherTitle, String otherSubtitle, List<Mark> otherMarks) {
-        return new Description(otherTitle, otherSubtitle, cards, messages, places, focus, otherMarks, extras);
-    }
-
-    /** The same with these values in the identity colours; unchanged if there are none. */
-    public Description following(String... values) {
-        Extras more = values.length == 0 ? extras : extras.with(extras.hints().following(values));
-        return new Description(title, subtitle, cards, messages, places, focus, marks, more);
+        return new Description(otherTitle, otherSubtitle, cards, messages, places, focus, otherMarks);
     }
 }

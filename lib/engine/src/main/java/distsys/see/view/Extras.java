@@ -30,6 +30,10 @@ public record Extras(Hints hints, List<String> things, List<String> partitions,
         return new Extras(other, things, partitions, callouts, isSketch);
     }
 
+    public Extras following(String... values) {
+        return with(hints.following(values));
+    }
+
     public Extras withThings(List<String> words) {
         return new Extras(hints, words, partitions, callouts, isSketch);
     }

@@ -60,7 +60,8 @@ record Face(Status status, String word, String badge, List<Line> rows, Entries l
     /** A sentence for each sign on these faces that has no words of its own. */
     static List<String> explanations(Collection<Face> faces) {
         var sentences = new ArrayList<String>();
-        if (faces.stream().filter(face -> face.log != null).flatMap(face -> face.log.last().stream()).anyMatch(cell -> !cell.isCommitted())) {
+        if (faces.stream().filter(face -> face.log != null).flatMap(face -> face.log.last().stream())
+                .anyMatch(cell -> !cell.isCommitted())) {
             sentences.add("A dashed entry is not known to be committed.");
         }
         if (faces.stream().flatMap(face -> face.rows.stream()).anyMatch(Line::isUnsynced)) {

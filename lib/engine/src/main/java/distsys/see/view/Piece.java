@@ -55,7 +55,8 @@ sealed interface Piece permits Piece.Disc, Piece.Head, Piece.Row, Piece.Entry, P
             boolean isUp = status == Face.Status.UP, isQuiet = tone == Tone.REST;
             if (radius < Stage.LEAST_NAMED) {
                 canvas.circle(isUp ? "speck" : "gone", 0, 0, radius);
-                if (status == Face.Status.CRASHED || isCrowned) canvas.icon("solid", isUp ? Icon.CROWN : Icon.CRASH, 0, 0, 0, 3 * radius / 2);
+                Icon sign = isUp ? Icon.CROWN : Icon.CRASH;
+                if (status == Face.Status.CRASHED || isCrowned) canvas.icon("solid", sign, 0, 0, 0, 3 * radius / 2);
                 return;
             }
             canvas.circle(!isUp ? "gone" : isQuiet ? "quiet" : "disc", 0, 0, radius);

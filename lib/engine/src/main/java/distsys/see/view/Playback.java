@@ -65,13 +65,13 @@ final class Playback {
     private List<Stage> stages;
 
     /** Reads the events at the positions from {@code begin} up to {@code end}, which is excluded. */
-    Playback(Trace trace, Description description, int begin, int end) {
+    Playback(Trace trace, Description description, Extras extras, int begin, int end) {
         this.trace = trace;
         this.description = description;
         shown = trace.events().subList(begin, end);
         isWhole = begin == 0 && end == trace.events().size();
         details = TraceDetails.of(trace);
-        members = new Members(trace, details, description.places(), description.extras());
+        members = new Members(trace, details, description.places(), extras);
         plans = CardPlan.of(trace, members, description.cards());
         for (NodeId node : members.all) faces.put(node, Face.ABSENT);
         steps.add(new Step(0, null, begin == 0 || begin >= end ? 0 : trace.events().get(begin).time()));

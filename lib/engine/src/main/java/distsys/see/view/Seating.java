@@ -86,7 +86,9 @@ final class Seating {
         int middle = Math.max(rows * pitch, rows == 0 ? 130 : 0), bottomY = begin + middle + radius;
         var seats = new LinkedHashMap<NodeId, Seat>();
         across(top, cards, width, topY, -reach, 0, seats);
-        if (isTopBeside) seats.put(top.getFirst(), new Seat(top.getFirst(), width / 2, topY, cards.get(top.getFirst()), width / 2 + reach, 0));
+        if (isTopBeside) {
+            seats.put(top.getFirst(), new Seat(top.getFirst(), width / 2, topY, cards.get(top.getFirst()), width / 2 + reach, 0));
+        }
         across(bottom, cards, width, bottomY, radius + 8, 0, seats);
         for (List<NodeId> side : List.of(left, right)) {
             int sign = side == left ? 1 : -1, widest = side.stream().mapToInt(node -> cards.get(node).width).max().orElse(0);

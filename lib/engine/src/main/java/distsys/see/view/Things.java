@@ -74,9 +74,9 @@ record Things(String words, String label, List<Block> blocks, int width, Align a
         canvas.rectangle(isSolid ? "solid" : "tint", x, 2, block.width(), 28, 7);
         int words = SHEET.width("word", block.name());
         if (block.icon() != null) Cast.icon(canvas, block.icon(), "solid", "tint", x + 18, 16, 18);
+        int left = block.icon() == null ? (block.width() - words) / 2 : 31;
         if (isSolid) canvas.text("initial", x + block.width() / 2, 21, block.name());
-        else canvas.text("word", x + (block.icon() == null ? (block.width() - words) / 2 : 31), 21,
-                block.name());
+        else canvas.text("word", x + left, 21, block.name());
         canvas.close();
         if (!block.isWrong()) return;
         canvas.open(Tone.HARM);

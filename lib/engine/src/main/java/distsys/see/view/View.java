@@ -43,6 +43,7 @@ public final class View {
 
     private final Trace trace;
     private final Description description;
+    private final Extras extras;
     /** The positions of the events that were asked for, from the first up to the one after the last. */
     private final int from, to;
     private int begin, end;
@@ -63,7 +64,13 @@ public final class View {
 
     /** Nothing is computed until it is shown. */
     public View(Trace trace, Description description) {
+        this(trace, description, Extras.NONE);
+    }
+
+    /** The same with hints. */
+    public View(Trace trace, Description description, Extras extras) {
         this.trace = trace;
+        this.extras = extras;
         this.description = description;
         List<Event> events = trace.events();
         from = (int) events.stream().takeWhile(e -> e.time() < description.focus().from()).count();
@@ -72,7 +79,7 @@ public final class View {
 
     /** The same view with a Code button, which needs an engine. Nothing is recorded until it is clicked. */
     public View offering(Replay lines) {
-        var view = new View(trace, description);
+        var view = new View(trace, description, extras);
         view.replay = lines;
         view.chosenStill = chosenStill;
         view.evidence = evidence;
@@ -95,7 +102,9 @@ public final class View {
 
     /** It is told from the whole run, even if that has too many events for the film, or too many nodes to draw. */
     private FailureStory story() {
-        if (story == null && evidence != null && from < to) story = new FailureStory(new Playback(trace, description, from, to), evidence);
+        if (story == null && evidence != null && from < to) {
+            story = new FailureStory(new Playback(trace, description, extras, from, to), evidence);
+        }
         return story;
     }
 
@@ -174,7 +183,7 @@ public final class View {
         for (int count = Math.min(to - from, opensWithCode ? MOST_DEBUGGED : MOST_EVENTS); ; ) {
             begin = Math.clamp(wrong + count / 10 + 1 - count, from, to - count);
             end = begin + count;
-            run = story() != null && count == to - from ? story.run : new Playback(trace, description, begin, end);
+            run = story() != null && count == to - from ? story.run : new Playback(trace, description, extras, begin, end);
             film = Film.json(run);
             packed = Packed.word("dsf1:", film);
             diagram = null;
@@ -293,10 +302,10 @@ public final class View {
     public View changed(Trace other, String failure, long culprit) {
         run();
         List<Description.Mark> marks = List.of(new Description.Mark(e -> e.seq() == culprit, failure, true));
-        var view = new View(other, description.headed("The run with your changes", null, marks));
+        var view = new View(other, description.headed("The run with your changes", null, marks), extras);
         view.begin = Math.min(begin, view.to - 1);
         view.end = Math.min(view.to, view.begin + MOST_EVENTS);
-        view.run = new Playback(other, view.description, view.begin, view.end);
+        view.run = new Playback(other, view.description, extras, view.begin, view.end);
         return view;
     }
 

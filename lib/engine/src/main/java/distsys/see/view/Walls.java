@@ -35,7 +35,7 @@ final class Walls {
         return -1;
     }
 
-    /** The straight parts of one partition, in time cubic in the number of nodes. Nodes that are on neither side are left out of account. */
+    /** The straight parts of one partition, in time cubic in the number of nodes. Nodes that are on neither side do not count. */
     static List<Route> edges(Stage stage, String partition) {
         List<List<String>> sides = sides(partition);
         return edges(stage, sides, stage.seats().values().stream().filter(seat -> side(sides, seat.node()) >= 0).toList());
