@@ -10,7 +10,7 @@ export const PICTURES = 'lib/engine/src/main/resources/distsys/see';
 
 /** distsys.see.html.Scripts joins the parts of a picture's script into the body of a strict function. */
 const FUNCTION_BODY = { sourceType: 'script', parserOptions: { ecmaFeatures: { globalReturn: true, impliedStrict: true } } };
-const PARAMETERS = ['id', 'word', 'options', 'host', 'engine', 'hello', 'memory'];
+const PARAMETERS = ['ICONS', 'id', 'word', 'options', 'host', 'engine', 'hello', 'memory'];
 
 /** Whether a part may use the names of another: one in its folder, a common helper, or the diagram that touch/ builds on. */
 function sees(part, other) {

@@ -7,7 +7,7 @@ import {
 test.use({ viewport: { width: 900, height: 900 } });
 
 const heading = (page) => page.locator('.ds-beliefs g.row').first();
-const caption = (page) => page.locator('.ds-says');
+const caption = (page) => page.locator('.ds-basis');
 const belief = (page, who, about) => page.locator(`g.go[data-at="${who} ${about}"]`);
 
 async function open(page, name) {
@@ -35,7 +35,7 @@ test('a click on an accusation leads to where it was first made', async ({ page 
 
 test('Tab, the arrow keys and Enter choose an accusation, and then the arrow keys step', async ({ page }) => {
   await open(page, 'beliefs');
-  await slider(page).press('Tab');
+  await page.locator('.ds-player button').last().press('Tab');
   await expect(belief(page, 0, 5)).toBeFocused();
   for (const key of ['ArrowRight', 'ArrowDown', 'ArrowDown', 'ArrowLeft']) await page.keyboard.press(key);
   await expect(belief(page, 2, 5)).toBeFocused();

@@ -46,14 +46,15 @@ test('a named moment, a step and a click each move the ring and the logs', async
   await page.mouse.click(crash.x + crash.width / 2, crash.y + crash.height / 2);
   await expect(caption(page)).toContainText('S2 crashes');
   await slider(page).press('End');
-  await expect(caption(page)).toHaveText(/^At the end/);
+  await expect(caption(page)).toHaveText('The end.');
   await expect(button(page, 'Next step')).toBeDisabled();
 });
 
 test("after a partition, the old leader's two entries are marked before they are overwritten", async ({ page }) => {
   await open(page, 'story-partition');
   await stepTo(page, 'S1 receives Append(2, 2, 1');
-  await expect(states(page)).toHaveText(/^[^≠]*(≠[^≠]*){2}$/);
+  await expect(states(page).getByText('≠', { exact: true })).toHaveCount(2);
+  await expect(states(page)).toHaveText(/S2[^S]*≠[^S]*≠[^S]*S3/);
 });
 
 for (const width of [640, 390]) {

@@ -142,15 +142,15 @@ test('a beginner’s diagram has a player, and no filters or shading', async ({ 
   await show(page, 'simple');
   await page.locator('input[type=range]').fill('12');
   await expect(page.locator('select, .ds-zoom')).toHaveCount(0);
-  await expect(page.locator('.ds-live-picture .m.n').first()).toBeAttached();
-  await expect(page.locator('.ds-live-picture .m:not(.n)'), 'arrows shaded by causality').toHaveCount(0);
+  await press(page, 'Inspect');
+  await expect(page.locator('.ds-live-picture .m').first()).toBeAttached();
+  await expect(page.locator('.ds-live-picture .m:is(.p, .f, .x)'), 'arrows shaded by causality').toHaveCount(0);
 });
 
 test('Code shows the lines of a changed run, and follows Undo', async ({ page }) => {
   const card = await show(page, 'code');
   await expect(card.getByText('Click a node')).toBeVisible();
   await card.locator('.ds-controls input').press('Home');
-  await press(card, 'Next step');
   await card.locator('.ds-flight').click();
   await press(card, 'Lose it');
   await expect(card.getByText('You lost')).toBeVisible();

@@ -199,7 +199,7 @@ test('a compressed time axis matches the still picture, says so, and can be draw
   expect(still.length).toBeGreaterThan(20);
   await open(page, 'squeezed');
   await expect.poll(deviation).toBeLessThan(0.005);
-  await expectSeen(page.locator('.ds-notice'));
+  await expectSeen(page.locator('.ds-aside'));
   await button(page, 'show less time').click();
   for (const event of [0, 20, 50, 8]) {
     await slider(page).fill(String(event));
@@ -208,7 +208,7 @@ test('a compressed time axis matches the still picture, says so, and can be draw
   await button(page, 'Whole run').click();
   await button(page, 'To scale').click();
   await expect.poll(deviation).toBeGreaterThan(0.05);
-  await expect(page.locator('.ds-notice')).not.toContainText('not to scale');
+  await expect(page.locator('.ds-aside')).not.toContainText('not to scale');
   await expectNoViolations(page);
 });
 

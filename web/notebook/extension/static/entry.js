@@ -8,7 +8,8 @@
   globalThis._JUPYTERLAB['distsys-tab'] = {
     init(scope) { packages = scope; },
     async get() {
-      document.head.append(Object.assign(document.createElement('link'), { rel: 'stylesheet', href: new URL('../assets/tokens.css', top) }));
+      document.head.append(Object.assign(document.createElement('link'),
+        { rel: 'stylesheet', href: new URL('../assets/tokens.css', top) }));
       const [{ kernelPlugin }, { linksPlugin }, { savingPlugin }, services, notebook, menus] = await Promise.all([
         ...['kernel.js', 'links.js', 'saving.js'].map(file => import(new URL(file, top))),
         ...['@jupyterlite/services', '@jupyterlab/notebook', '@jupyterlab/mainmenu'].map(shared),

@@ -2,7 +2,8 @@
 // began. One belief can be reached by Tab; from there the arrow keys go to the next in their direction.
 
 roots.forEach(root => {
-  const says = make("p", {"class": "ds-basis", "aria-live": "polite"}, "Point at a belief to see what it rests on. A click leads to where it began.");
+  const says = make("p", {"class": "ds-basis", "aria-live": "polite"},
+    "Point at a belief to see what it rests on. A click leads to where it began.");
   const place = c => c.dataset.at.split(" ").map(Number);
   const cells = () => [...root.querySelectorAll("g.go")].sort((a, b) => place(a)[0] - place(b)[0] || place(a)[1] - place(b)[1]);
   const cell = e => e.target.closest && e.target.closest("g.go");

@@ -1,4 +1,5 @@
-// After elements.js. Fits a picture in panes (Panes.java) to its window. The names of the rows stay in view; the rest of each pane is squeezed as far as it
+// After elements.js. Fits a picture in panes (Panes.java) to its window. The names of the rows stay in view;
+// the rest of each pane is squeezed as far as it
 // allows and then scrolls on its own; the legend becomes text that wraps.
 
 /** A label of 14 pixels still has 12. */

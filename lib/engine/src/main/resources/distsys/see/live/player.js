@@ -40,7 +40,7 @@ function Player({name, seek, next, pace, play, inspect, colours = {}}) {
   const back = round("Previous step", "back", () => step(-1));
   const forward = round("Next step", "next", () => step(1));
   const slider = make("input", {type: "range", min: 0, step: 1, "aria-label": name, ...OURS});
-  const [thumb, clock, notice] = ["ds-thumb", "ds-clock", "ds-notice"]
+  const [thumb, clock, notice] = ["ds-thumb", "ds-when", "ds-aside"]
     .map(look => make("span", {"class": look}));
   const [labels, moments] = [make("div", {"aria-hidden": "true"}), make("div", {})];
   const rail = make("div", {"class": "ds-rail"}, slider, labels, moments, thumb, clock);
@@ -183,7 +183,7 @@ function Player({name, seek, next, pace, play, inspect, colours = {}}) {
 
   if (inspect) {
     const opener = button("Inspect", () => { inspect.open = !inspect.open; },
-      {"class": "ds-opener", "aria-expanded": String(inspect.open)});
+      {"class": "ds-unfold", "aria-expanded": String(inspect.open)});
     opener.append(playerIcon("more"));
     inspect.addEventListener("toggle", () => { opener.ariaExpanded = String(inspect.open); });
     inspect.querySelector("summary").style.display = "none";

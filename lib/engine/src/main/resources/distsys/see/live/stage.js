@@ -59,14 +59,15 @@ function Stage(film, layout, choose) {
     return {way, room: width < 500 && room > 130 ? 0 : room, line, trail, body, big, small, cross};
   }
 
-  /** A message whose label would cover an earlier one's is only an icon. */
+  /** A message whose label would cover an earlier one's, or a node's icon, is only an icon. */
   function move(flight, position, step, taken, isChosen) {
     const s = shown.get(flight) ?? shown.set(flight, sprite(flight)).get(flight), [x1, y1, cx, cy, x2, y2] = s.way;
     const isDead = flight.death >= 0 && flight.end.index <= step.index;
     const t = film.progress(flight, position) * (flight.death < 0 ? 1 : layout.deaths[flight.death] / 100), u = 1 - t;
     const x = u * u * x1 + 2 * u * t * cx + t * t * x2, y = u * u * y1 + 2 * u * t * cy + t * t * y2;
     const left = Math.max(s.room / 2, Math.min(width - s.room / 2, x)), top = y;
-    const isBig = s.room > 0 && !isDead && taken.every(other => Math.abs(other.top - top) >= 26
+    const core = 0.6 * layout.size[2], hides = seat => Math.abs(seat.y - top) < 13 + core && Math.abs(seat.x - left) < s.room / 2 + core;
+    const isBig = s.room > 0 && !isDead && !seats.some(hides) && taken.every(other => Math.abs(other.top - top) >= 26
       || Math.abs(other.left - left) * 2 >= other.room + s.room);
     if (isBig) taken.push({left, top, room: s.room});
     s.body.setAttribute("transform", `translate(${x.toFixed(1)} ${y.toFixed(1)})`);

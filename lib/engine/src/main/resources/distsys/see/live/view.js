@@ -1,5 +1,5 @@
-// After player.js. Plays a cluster view. For one view: id is the class of its copies on the page, word its packed film, and options.still says
-// whether it opens as the diagram. Nothing moves until the reader asks.
+// After player.js. Plays a cluster view. For one view: id is the class of its copies on the page, word its packed film, and
+// options.still says whether it opens as the diagram. Nothing moves until the reader asks.
 
 /** Below this width, in pixels, the narrow stage is used. */
 const NARROW = 720;

@@ -63,7 +63,8 @@ function Chart(title, isSuccess, moveCursor) {
     drawing.replaceChildren(
       ...levels.flatMap(level => [shape("path", {d: `M${LEFT} ${y(level)}H${x(now)}`, stroke: "var(--ds-rule)"}),
         label(LEFT - 5, y(level) + 4, figure(level), "ds-level")]),
-      ...isSuccess ? pieces.map(({points, route}) => shape("path", {d: `${route}V${y(100)}H${points[0][0]}Z`, fill: "color-mix(in srgb,var(--ds-harm) 15%,transparent)"})) : [],
+      ...isSuccess ? pieces.map(({points, route}) => shape("path", {d: `${route}V${y(100)}H${points[0][0]}Z`,
+        fill: "color-mix(in srgb,var(--ds-harm) 15%,transparent)"})) : [],
       ...markers(),
       ...pieces.map(({line, points, route}) => points.length > 1 ? stroke(line, route)
         : shape("circle", {cx: points[0][0], cy: points[0][1], r: 2.5, fill: line.colour})));
