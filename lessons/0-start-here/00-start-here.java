@@ -170,7 +170,7 @@ distsys.levels.Levels.named("lost-update")
 // would stop after two seconds. Afterwards, `node(0)` is the first node, and `nodes()` lists them all.
 // `CounterStore::new` is short for `() -> new CounterStore()`: a function that the cluster calls whenever it needs a new store.
 //
-// `view()` animates the run under a `title`. Press **Play**. Each card is a node with its fields.
+// `view()` animates the run under a `title`. Press **Play**. Each node has its fields beside it.
 
 // %%
 var race = cluster(1, CounterStore::new).with(2, () -> new CounterClient(1))

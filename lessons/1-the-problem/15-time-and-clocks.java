@@ -250,7 +250,7 @@ class Scripted extends Node<Object> {
     static SpaceTime draw(Supplier<Scripted> process) {
         return cluster(3, process).names("A", "B", "C").latency(constant(ms(10))).run().spaceTime().withoutFields()
                 .withArguments().toScale().saying(text -> text.replaceAll("Message\\((?:stamp=)?(.*)\\)", "stamp $1"))
-                .title("Eight events and their timestamps").subtitle("each label gives an event's name and stamp; squares are local steps");
+                .title("Eight events and their timestamps").subtitle("each label gives an event's name and stamp");
     }
     static List<String> stamps(SpaceTime picture) {
         return picture.trace().ofKind(Kind.LOG).stream().map(e -> distsys.trace.LogLine.of(e).text()).sorted().toList();

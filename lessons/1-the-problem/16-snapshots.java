@@ -282,7 +282,7 @@ var three = cluster(3, () -> new Bank(100, 8))         // crowns, transfers
 withCut(three)
 
 // %% [markdown]
-// n0 starts the snapshot, and each of the others records when its first marker arrives. The yellow ribbon through these three points is the
+// n0 starts the snapshot, and each of the others records when its first marker arrives. The broad ribbon through these three points is the
 // cut. The two bold transfers cross it from before to after, so they were in flight. Look at n2: it records its balance on n0's marker, but
 // keeps recording the channel from n1 until n1's marker arrives. That is how it catches the 40 crowns.
 //

@@ -188,7 +188,7 @@ distsys.see.StateTimeline draw(Run<General> run) {
         else bars = bars.bar(name, allHeard, ms(14), "has " + words(general.values.values()))
                 .bar(name, ms(14), ms(19), general.decision == ATTACK ? "attacks" : "retreats");
     }
-    return bars.tone("fault", "traitor", "lie").tone("work", "has", "loyal").tone("good", "attacks").messages(e -> {
+    return bars.tone("fault", "traitor", "lie").tone("work", "has", "loyal").follow("attacks", "retreats").messages(e -> {
         if (e.type().equals("Relay") && e.to().index() != 1) return "";
         General sender = run.node(e.from().index());
         Order said = e.payload().contains("ATTACK") ? ATTACK : RETREAT;

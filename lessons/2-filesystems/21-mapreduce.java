@@ -738,7 +738,7 @@ String repeated(Run<?> run) {
 // We simplify in several ways. Every worker has all the input, so locality plays no part. The shuffle starts only after the last map task.
 // A worker that is declared dead gets no more tasks, and none restarts or is slow: the master that you write in lesson 22 handles those.
 //
-// Here are all four texts on three workers. Press **Play**, and watch the temporary files on the `gfs` card get their final names.
+// Here are all four texts on three workers. Press **Play**, and watch the temporary files beside `gfs` get their final names.
 
 // %%
 Cluster<Node<?>> counting() { return mapReduce(Count::new, texts, 2); }    // R

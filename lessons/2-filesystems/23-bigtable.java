@@ -104,14 +104,15 @@ Played play(Supplier<Blank> server, String... steps) {
         String[] held = stored.get(place);
         for (int from = 0, to = 1; to < held.length; to++) {
             if (Objects.equals(held[from], held[to])) continue;
-            if (held[from] != null && !held[from].isEmpty()) bars = bars.bar(lanes.getLast(), ms(10 * from), ms(10 * to), held[from]);
+            if (held[from] != null && !held[from].isEmpty()) bars = bars.bar(lanes.getLast(), ms(10 * from), ms(10 * to), held[from])
+                    .tone("down", held[from]);
             from = to;
         }
     }
     return new Played(correct, bars.rows(lanes.toArray(String[]::new)).tone("harm", "lost").tone("fault", "crashed")
             .title(shop(server).run().node(0).getClass().getSimpleName()
                     + (correct ? ": every read is right" : ": Ann gets a wrong answer"))
-            .subtitle("amber: what is stored after each step"));
+            .subtitle("grey: what is stored after each step"));
 }
 
 // %% [markdown]
@@ -733,11 +734,11 @@ Run<Node<?>> takeover() {
 }
 distsys.see.StateTimeline drawTakeover(Run<Node<?>> run) {
     Duration leaseEnd = ms(((Server) run.node(3)).leaseEnd);
-    return run.timeline().rows("s2", "Ann", "s3").states("lamp {memtable.lamp}").tone("wait", "lamp")
+    return run.timeline().rows("s2", "Ann", "s3").states("lamp {memtable.lamp}").tone("down", "lamp")
             .bar("s2", ms(4), leaseEnd, "holds its lease").bar("s2", leaseEnd, ms(250), "lease expired")
             .message("Write", "set {value}").message("Ok", "ok").message("Read", "read").message("Value", "stale: {value}")
             .tone("good", "holds").tone("down", "lease").tone("harm", "stale")
-            .title("s3 takes over from s2").subtitle("amber: each server's memtable");
+            .title("s3 takes over from s2").subtitle("a bar with a price is a server's memtable");
 }
 
 // %%

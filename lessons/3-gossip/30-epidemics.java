@@ -174,7 +174,7 @@ String ending(Run<?> run) {
     var values = valuesIn(run);
     return values.size() == 1 ? "At the end, every site holds “" + values.getFirst() + "”" : "At the end, the sites disagree: " + values;
 }
-Shown held(Run<?> run) { return run.timeline("value").follow("tea", "coffee").title(ending(run)); }
+Shown held(Run<?> run) { return run.timeline("value").follow("tea", "coffee", "milk").title(ending(run)); }
 
 // %%
 Run<?> twoWrites(int seed) {

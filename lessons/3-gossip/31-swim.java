@@ -174,7 +174,7 @@ Shown firstLostProbe(Run<Pinger> run) {
     picture = isDead ? picture.violation(e -> e.kind() == Kind.FIRE && e.time() == from + 1e9, "no ack: n2 is declared dead")
             : picture.without(e -> e.isMessage() && !e.payload().contains("prober=n0") && !e.payload().contains("target=n2"));
     return picture.title("n0 probes n2, and considers it " + (isDead ? "dead" : "alive"))
-            .subtitle("the band blocks only messages between n0 and n2" + (isDead ? "" : "; the other probes are not shown"));
+            .subtitle("the partition blocks only messages between n0 and n2" + (isDead ? "" : "; the other probes are not shown"));
 }
 int deadEntries(Run<? extends Pinger> run) {
     return run.nodes().stream().filter(Objects::nonNull).mapToInt(node -> node.dead.size()).sum();

@@ -208,7 +208,7 @@ class LastWriterWins extends OneNumber {
 var resolved = cluster(3, LastWriterWins::new).latency(constant(ms(5)))
         .client("Ann", write(7, 0, 0)).client("Bob", write(8, 2, 0)).run(seconds(3));
 resolved.view().title("Two concurrent writes, and every server picks the same winner")
-        .subtitle("a version is (timestamp, value); the boxes show the state after one round of gossip")
+        .subtitle("a version is (timestamp, value); the nodes are shown after one round of gossip")
         .rows("timestamp", "value").routine("Version timestamp=0")
         .label("Write", "write {value}").label("Version", "({timestamp}, {value})")
         .note("Write value=7", "Ann writes 7 at n0, which gives it timestamp 1 without asking any other server.")

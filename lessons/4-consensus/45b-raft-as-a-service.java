@@ -180,7 +180,7 @@ var retried = loseResponse(oneAppend(Store::new));
 retryStory(retried)
 
 // %% [markdown]
-// Ann times out, tries the other servers, and reaches the leader again. The logs at the bottom, in which the bold number is an entry's
+// Ann times out, tries the other servers, and reaches the leader again. The servers' logs, in which the number is an entry's
 // term, hold her request twice, yet `x` is "a". Now take servers that forget the sessions, so that rule 1 never applies:
 
 // %%

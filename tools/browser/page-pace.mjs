@@ -55,7 +55,7 @@ function tools() {
     return Math.round(performance.now() - start);
   }
   window.reader = { until, cells, look, edit, run, find: (words) => cells().find((cell) => cell.textContent.includes(words)) };
-  const moved = until(() => document.querySelector('.ds-play')?.textContent === 'Pause');
+  const moved = until(() => document.querySelector('.ds-play')?.ariaLabel === 'Pause');
   if (location.pathname.endsWith('/')) window.moving = moved.then(() => Math.round(performance.now()));
 }
 

@@ -21,13 +21,15 @@ function watchFirstDraw() {
 /** Runs in the page: the milliseconds from input to paint for 200 steps, sorted. */
 async function timeSteps(mode) {
   const slider = document.querySelector('.ds-trace input[type=range]'), times = [];
-  const press = (text) => [...document.querySelectorAll('.ds-trace button')].find((one) => one.textContent.startsWith(text)).click();
+  const press = (text) => [...document.querySelectorAll('.ds-trace button')]
+    .find((one) => (one.ariaLabel ?? one.textContent) === text).click();
   const pause = (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds));
   const painted = () => new Promise((resolve) => requestAnimationFrame(() => {
     const { port1, port2 } = new MessageChannel();
     port1.onmessage = resolve;
     port2.postMessage(0);
   }));
+  document.querySelector('.ds-inspect').open = true; // a step is then one event
   if (mode === 'whole') {
     press('Whole run');
     await pause(200);
@@ -36,7 +38,7 @@ async function timeSteps(mode) {
     random = (random * 1103515245 + 12345) % 2147483648;
     const start = performance.now();
     if (mode === 'next') {
-      press('Next');
+      press('Next step');
     } else {
       slider.value = { jumps: random % 10_000, slider: i * 50, whole: Number(slider.value) + 1 }[mode];
       slider.dispatchEvent(new Event('input', { bubbles: true }));

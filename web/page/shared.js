@@ -14,7 +14,8 @@ const download = async path => {
 const POLICY = "default-src 'none'; script-src 'unsafe-inline' 'unsafe-eval' blob:; style-src 'unsafe-inline'; img-src data: blob:; "
   + "font-src data:; form-action 'none'";
 const STYLE = ':root { color-scheme: light } body { margin: 0; display: flow-root; background: white }'
-  + 'body { font: 1rem/1.5 system-ui, sans-serif } .shown { overflow-x: auto } .printed { margin: .5rem; font: .8125rem/1.55 monospace; white-space: pre-wrap }'
+  + 'body { font: 1rem/1.5 system-ui, sans-serif } .shown { overflow-x: auto }'
+  + '.printed { margin: .5rem; font: .8125rem/1.55 monospace; white-space: pre-wrap }'
   + '[data-repair], [data-challenge] { display: none !important }';  // these buttons of an incident's verdict need the lesson's page
 /** A pack's name is a hash of its content, so a link's code can ask for nothing else. */
 const PACK = /^[0-9a-f]+\.bin$/, MOST_HINTS = 60, MOST_PACKS = 100, TALLEST = 20_000;

@@ -49,6 +49,7 @@ test('Run All is saved, and its diagram follows the keyboard and the mouse', asy
     await expectFinished(notebookCell(page, 0));
   });
   const trace = page.locator('.ds-trace'), slider = trace.locator('input[type=range]'), state = trace.locator('.ds-state').first();
+  await trace.getByRole('button', { name: 'Inspect' }).click(); // a step is then one event
   await slider.press('Home');
   await expect(slider).toHaveValue('0');
   await expect(slider).toHaveAttribute('aria-valuetext', /\S/);

@@ -1,7 +1,7 @@
 // Who believes what about whom. distsys.see.BeliefsPages writes the pages.
 import { expect, pageUrl } from '../fixtures.mjs';
 import {
-  box, DISPLAYS, expectAligned, expectNoInjection, expectNoOverflow, expectNoViolations, pollBox, slider, test,
+  box, DISPLAYS, expectAligned, expectNoInjection, expectNoOverflow, expectNoViolations, pollBox, test,
 } from './saved-pages.mjs';
 
 test.use({ viewport: { width: 900, height: 900 } });

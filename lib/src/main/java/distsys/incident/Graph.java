@@ -18,7 +18,7 @@ import java.util.SortedMap;
  */
 record Graph(String title, SortedMap<String, double[]> lines, Shift shift) {
 
-    /** Okabe and Ito's palette, darkened where it must be read as text. */
+    /** Strong shades, since they colour words too. */
     private static final String[] COLOURS = {Tone.ID1.strong(), Tone.ID2.strong(), Tone.ID3.strong(), Tone.REST.strong(), Tokens.INK};
     private static final String[] DASHES = {"none", "7 3", "2 3", "9 3 2 3", "4 5"};
     private static final int WIDTH = 300, HEIGHT = 122, LEFT = 38, RIGHT = 286, TOP = 16, BOTTOM = 102;

@@ -125,7 +125,7 @@ public final class BeliefsPages {
 
     private static void page(Path folder, String name, Beliefs beliefs) throws IOException {
         String css = "body{margin:8px;background:#f3f4f6;color:#1f2430}h1{font-size:12px;margin:0}\n"
-                + "@media (prefers-color-scheme:dark){body{background:#15181e;color:#e5e7eb}}\n";
+                + ":root{color-scheme:light dark}@media (prefers-color-scheme:dark){body{background:#15181e;color:#e5e7eb}}\n";
         Files.writeString(folder.resolve(name + ".html"), Page.document("an output", css, "<h1>An output</h1>" + beliefs.html()));
     }
 

@@ -45,7 +45,9 @@ class LessonStoriesTest {
     /** Of the first story: its wide still, and the one for a phone if the output has room for it. */
     static List<String> faults(String html) throws Exception {
         var faults = new ArrayList<String>();
-        for (String svg : stills(Sizes.within(html.substring(html.indexOf(CARD))))) {
+        List<String> stills = stills(Sizes.within(html.substring(html.indexOf(CARD))));
+        if (stills.isEmpty()) faults.add("there is no still");
+        for (String svg : stills) {
             var measured = new Measured(svg);
             faults.addAll(measured.throughDots());
             faults.addAll(measured.illegible());

@@ -53,7 +53,7 @@ public final class Timeline implements Shown {
 
     /** The same picture with other words below the axis for what a bar means, if the bars are not operations. */
     public Timeline key(String words) {
-        return new Timeline(title, subtitle, Objects.requireNonNull(words, "key(…) needs the words for the legend."), bars, points, hints);
+        return new Timeline(title, subtitle, Objects.requireNonNull(words, "key(…) needs words that say what a bar means."), bars, points, hints);
     }
 
     /** Colours the bars that contain one of these words, as {@link SpaceTime#follow} does. Otherwise each client has a colour. */

@@ -17,7 +17,7 @@ final class Html {
             pre{background:var(--ds-surface);padding:10px 14px;overflow-x:auto;font:12px/1.4 "JetBrains Mono","DejaVu Sans Mono",Menlo,Consolas,monospace}a{color:var(--ds-lead)}
             #stderr pre{position:relative;height:220px;overflow:auto}
             #stderr pre div{white-space:pre-wrap;overflow-wrap:anywhere;cursor:pointer}
-            #stderr .now{background:var(--ds-wait-tint)}#stderr .later{color:var(--ds-lead)}pre.command{white-space:pre-wrap}
+            #stderr .now{background:var(--ds-wait-tint)}#stderr .later{color:var(--ds-muted)}pre.command{white-space:pre-wrap}
             </style><body>
             """);
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import distsys.see.cast.NamedValues;
 import distsys.see.cast.Replies;
 import distsys.see.html.Sizes;
 import distsys.trace.Event;
@@ -50,6 +51,17 @@ class CastTest {
                 .map(Measured.Arrow::send).toList();
     }
 
+    @Test @DisplayName("a client without a name is drawn like any other")
+    void nameless() {
+        var read = new Timeline.Bar("", "read", 0, 1, "0", "1", false);
+        assertTrue(Timeline.of("A read", "", List.of(read)).svg().contains(">read<"));
+    }
+
+    @Test @DisplayName("another icon makes another picture, also for the page's script")
+    void iconsCount() {
+        assertFalse(SHOP.text().equals(SHOP.icon("A", "disk").text()));
+    }
+
     @Nested @DisplayName("a followed value")
     class Following {
 
@@ -64,6 +76,18 @@ class CastTest {
             return drawn.dots.stream().filter(dot -> dot.radius() > 10)
                     .map(dot -> drawn.lanes().indexOf(dot.middle().getY()))
                     .map(drawn.labels("head")::get).toList();
+        }
+
+        @Test @DisplayName("is taken from a verdict, if a message carries it")
+        void named() {
+            Trace trace = Trace.parse("""
+                    # distsys trace 1
+                    # nodes: n0 n1
+                    0 0 n0 send - n0>n1 Put(note="a", id="r2", by="n0", op="get")
+                    """);
+            String verdict = "n0 lost r2 and r3: a get found “b”, not “a”.";
+            assertEquals(List.of("r2", "a"), List.of(NamedValues.in(verdict, trace)));
+            assertEquals(List.of(), List.of(NamedValues.in("n0 lost a get.", trace)));
         }
 
         @Test @DisplayName("colours the messages that carry it, instead of a person's")

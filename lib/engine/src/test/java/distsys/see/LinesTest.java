@@ -48,4 +48,8 @@ class LinesTest {
         assertTrue(picture.html().contains("\"lines\":[0,1,4]"));
         assertEquals(5, Trace.parse(picture.page()).nodes().size(), "the run itself stays whole");
     }
+
+    @Test void aStoryLeavesOutTheSameServices() {
+        assertFalse(DecodedHtml.of(SpaceTime.of(asking(null)).story().html()).stills().contains(">lin-kv<"));
+    }
 }

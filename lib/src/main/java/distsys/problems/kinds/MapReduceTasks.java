@@ -3,6 +3,7 @@ package distsys.problems.kinds;
 import static distsys.problems.kinds.MapReduceSchedule.WORKERS;
 
 import distsys.problems.kinds.MapReduceSchedule.Execution;
+import distsys.see.canvas.Tone;
 import distsys.see.problem.Figure;
 import distsys.see.problem.Problem;
 import distsys.see.problem.TimeFigure;
@@ -50,8 +51,8 @@ public final class MapReduceTasks implements Generator<MapReduceTasks.Instance> 
         var figure = new TimeFigure(IntStream.range(0, WORKERS).mapToObj(MapReduceTasks::name).toList(), 0, instance.crashAt());
         for (Execution one : instance.drawn()) {
             boolean isCut = one.worker() == instance.victim() && one.end() > instance.crashAt();
-            String tone = one.isMap() ? "work" : "wait";
-            figure.bar(one.worker(), one.start(), Math.min(one.end(), instance.crashAt()), one.task(), isCut ? "harm" : tone);
+            Tone tone = one.isMap() ? Tone.ID1 : Tone.ID2;
+            figure.bar(one.worker(), one.start(), Math.min(one.end(), instance.crashAt()), one.task(), isCut ? Tone.FAULT : tone);
         }
         return figure.figure(IntStream.range(0, WORKERS)
                 .mapToObj(worker -> name(worker) + " runs " + String.join(", ", tasks(instance.drawn(), one -> one.worker() == worker)))

@@ -4,6 +4,7 @@ import static distsys.Lab.linearizable;
 import static distsys.Lab.register;
 import static distsys.judge.check.Verdict.PASS;
 
+import distsys.see.canvas.Tone;
 import distsys.see.problem.Figure;
 import distsys.see.problem.Ordering;
 import distsys.see.problem.Ordering.Verdict;
@@ -232,7 +233,7 @@ public final class RegisterRead implements Generator<RegisterRead.Instance> {
         for (Op op : it.ops) {
             boolean isAsked = op.equals(it.ops.get(it.asked));
             String label = (op.isWrite ? "write " : "read ") + (isAsked ? "?" : op.value);
-            figure.bar(op.client, op.start, op.end, label, isAsked ? "wait" : op.isWrite ? "work" : "good");
+            figure.bar(op.client, op.start, op.end, label, isAsked ? Tone.WAIT : op.isWrite ? Tone.LEAD : Tone.DONE);
             lines.add(CLIENTS.get(op.client) + ": " + label + " from " + op.start + " to " + op.end + ".");
         }
         return figure.figure(String.join("\n", lines));

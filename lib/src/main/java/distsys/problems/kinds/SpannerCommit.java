@@ -6,6 +6,7 @@ import static distsys.Lab.micros;
 import static distsys.Lab.ms;
 
 import distsys.algo.spanner.TrueTimeLeader;
+import distsys.see.canvas.Tone;
 import distsys.see.problem.Figure;
 import distsys.see.problem.Problem;
 import distsys.see.problem.TimeFigure;
@@ -148,7 +149,7 @@ public final class SpannerCommit implements Generator<SpannerCommit.Instance> {
     private static Figure figure(Instance it) {
         String interval = "[" + it.earliest + ", " + it.latest() + "]";
         return new TimeFigure(List.of("A", "B", "C"), it.earliest - it.epsilon, it.earliest + 5 * it.epsilon)
-                .bar(0, it.earliest, it.latest(), interval, "wait")
+                .bar(0, it.earliest, it.latest(), interval, Tone.WAIT)
                 .event(1, it.prepared.getFirst(), "prepare " + it.prepared.getFirst())
                 .event(2, it.prepared.getLast(), "prepare " + it.prepared.getLast())
                 .figure("A’s interval is " + interval + ". B prepared at " + it.prepared.getFirst()

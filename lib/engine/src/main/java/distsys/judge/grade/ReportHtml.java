@@ -108,7 +108,7 @@ final class ReportHtml {
             String look = switch (attempt.stateOf(i)) {
                 case PASSED -> "background:" + Tone.DONE.tint() + ";color:" + GREEN;
                 case FAILED -> "font-weight:600;color:" + Tokens.PAPER + ";background:" + BLUE;
-                case UNTESTED -> MUTED + "background:" + Tokens.SURFACE;
+                case UNTESTED -> MUTED + "background:" + Tokens.PAPER;
             };
             out.append(text("span role='listitem'" + (attempt.stateOf(i) == Row.State.FAILED ? " aria-current='step'" : ""),
                     "display:inline-block;margin:4px 6px 0 0;padding:3px 12px;border-radius:14px;" + look,
@@ -143,7 +143,7 @@ final class ReportHtml {
         int uncovered = attempt.answer().uncovered(row).size();
         String html = tag("div" + data("solution", ""), "", "");
         for (int n = all; n > 0; n--) {
-            String hint = tag("div", "margin-bottom:4px;padding:7px 12px;border-radius:4px;background:" + Tokens.SURFACE
+            String hint = tag("div", "margin-bottom:4px;padding:7px 12px;border-radius:4px;background:" + Tone.REST.tint()
                     + ";white-space:pre-wrap",
                     prose(row.hints().get(n - 1)));
             html = fold(data("key", row.id()) + data("hint", "" + n) + (n <= uncovered ? " open" : ""), "font-weight:600;color:" + BLUE,

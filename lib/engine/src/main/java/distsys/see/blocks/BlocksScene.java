@@ -120,7 +120,7 @@ public final class BlocksScene implements Scene {
         int step = Math.ceilDiv(SHEET.width("axis", "" + length) + 4, window.cell());
         for (int i = first; i < window.to(); i += step) canvas.text("axis", window.x(i) + 2, y - 7, "" + (i + origin));
         join(canvas, window, duplicates(frame), y, room);
-        for (int r = 0; r < now.rows().size(); r++, y += pitch) row(canvas, window, now.rows().get(r), pieces.get(frame).get(r), y);
+        for (int r = 0; r < now.rows().size(); r++, y += pitch) row(canvas, window, now.rows().get(r), pieces.get(frame).get(r), hasLeader(now) ? Tone.WAIT : Tone.HARM, y);
         int lines = window.cell() < 150 ? 3 : 1;
         for (Remark remark : now.remarks()) {
             // Of several requests for one position, only the latest has room.
@@ -130,7 +130,7 @@ public final class BlocksScene implements Scene {
         y += (hasRemarks ? 12 + lines * LINE : 0) + LINE;
         String part = shown == length ? "" : " · " + shown + " of " + length + " entries";
         boolean differs = marked(frame).anyMatch(p -> p.mark() == Mark.DIFFERENT);
-        String others = now.rows().stream().anyMatch(row -> row.status() == Status.LEADS) ? "the leader" : "another copy";
+        String others = hasLeader(now) ? "the leader" : "another copy";
         String footer = now.clock() + part + (differs ? " · ≠ differs from " + others : "")
                 + (marked(frame).anyMatch(p -> p.mark() == Mark.EXTRA) ? " · + extra" : "");
         canvas.text("axis", Canvas.MARGIN, y - 2, SHEET.fit("axis", footer, room + NAMES));
@@ -148,7 +148,8 @@ public final class BlocksScene implements Scene {
         canvas.close();
     }
 
-    private void row(Canvas canvas, Window window, Row row, List<Piece> pieces, int y) {
+    /** @param odd the tone of an entry that differs */
+    private void row(Canvas canvas, Window window, Row row, List<Piece> pieces, Tone odd, int y) {
         boolean isDown = row.status() == Status.CRASHED;
         String role = isDown && !row.isReader() ? "crashed" : row.role().equals(row.name()) ? "" : row.role();
         int icon = role.isEmpty() && SHEET.width("who", row.name()) + 28 <= NAMES ? 25 : 0;
@@ -158,7 +159,9 @@ public final class BlocksScene implements Scene {
         int right = window.x(window.to()) - 2, end = window.x(row.blocks().size());
         canvas.rectangle("tint", LEFT, y, right - LEFT, HEIGHT, 5);
         for (int x = LEFT + 4; isDown && x + 20 < right; x += 16) canvas.line("hatch", x, y + HEIGHT - 1, x + 16, y + 1);
-        for (Piece piece : pieces) if (!isDown || piece.mark() != Mark.MISSING) piece(canvas, window, piece, isDown && !row.isReader(), y);
+        for (Piece piece : pieces) {
+            if (!isDown || piece.mark() != Mark.MISSING) piece(canvas, window, piece, isDown && !row.isReader(), odd, y);
+        }
         if (right - end > 56 && (isDown || pieces.isEmpty())) canvas.haloed("key", end + 6, y + 22, isDown ? "crashed" : "nothing");
         if (row.committed() <= window.from()) return;
         canvas.open("t", "done", 0, 0, Map.of());
@@ -167,11 +170,11 @@ public final class BlocksScene implements Scene {
         canvas.close();
     }
 
-    private void piece(Canvas canvas, Window window, Piece piece, boolean isDown, int y) {
+    private void piece(Canvas canvas, Window window, Piece piece, boolean isDown, Tone odd, int y) {
         int x = window.x(piece.from()), width = window.x(piece.to()) - x - 2;
         if (width <= 0) return;
         if (piece.mark() == Mark.DIFFERENT || piece.mark() == Mark.EXTRA) {
-            mismatch(canvas, window, piece, y);
+            mismatch(canvas, window, piece, odd, y);
             return;
         }
         boolean repeats = piece.mark() == Mark.DUPLICATE;
@@ -190,15 +193,20 @@ public final class BlocksScene implements Scene {
         return casting.phrases(label).stream().map(Casting.Phrase::tone).filter(tone -> tone != Tone.INK).findFirst().orElse(Tone.LEAD);
     }
 
+    /** While there is one, an entry that differs is only undecided, since the leader will overwrite it. */
+    private static boolean hasLeader(Copies copies) {
+        return copies.rows().stream().anyMatch(row -> row.status() == Status.LEADS);
+    }
+
     /** One box per entry if the label fits, so that they can be counted. The sign has its own line: before a label it reads as "not". */
-    private static void mismatch(Canvas canvas, Window window, Piece piece, int y) {
+    private static void mismatch(Canvas canvas, Window window, Piece piece, Tone odd, int y) {
         int step = SHEET.width("word", brief(piece.label())) <= window.cell() - 4 ? 1 : piece.to() - piece.from();
         String verdict = piece.mark() == Mark.EXTRA ? "+ extra" : "≠ differs";
         for (int i = piece.from(); i < piece.to(); i += step) {
             int width = window.x(i + step) - window.x(i) - 2;
             if (width <= 0) continue;
             String label = SHEET.width("word", piece.label()) > width - 2 ? brief(piece.label()) : piece.label();
-            canvas.open("t", "wait", window.x(i), y, Map.of());
+            canvas.open("t", odd.key(), window.x(i), y, Map.of());
             canvas.rectangle("box", 0, 0, width, HEIGHT, 5);
             canvas.text("word-mid", width / 2, LINE, SHEET.fit("word", label, width));
             canvas.text("word-mid", width / 2, 2 * LINE - 1, SHEET.width("word", verdict) > width - 2 ? verdict.substring(0, 1) : verdict);

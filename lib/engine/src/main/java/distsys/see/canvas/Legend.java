@@ -1,6 +1,5 @@
 package distsys.see.canvas;
 
-import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** The legend of a picture: signs with their words, line by line. A page breaks the lines again at its own width. */
@@ -30,19 +29,12 @@ public final class Legend {
     public void item(String words, String tone, int width, Runnable sign) {
         int whole = width + 6 + canvas.sheet().width("key", words);
         if (x + whole > right) newLine();
-        draw(words, tone, width, sign, Map.of());
+        draw(words, tone, width, sign);
         x += whole + 18;
     }
 
-    /** A sign that occurs only at other steps than the one that is drawn: for pages, which show it once they can be stepped through. */
-    public void atOtherSteps(String words, int width, Runnable sign) {
-        draw(words, "", width, sign, Map.of("display", "none"));
-    }
-
-    private void draw(String words, String tone, int width, Runnable sign, Map<String, String> more) {
-        var attributes = new LinkedHashMap<>(more);
-        attributes.put("data-width", Integer.toString(width));
-        canvas.open("k", tone, x, y, attributes);
+    private void draw(String words, String tone, int width, Runnable sign) {
+        canvas.open("k", tone, x, y, Map.of("data-width", Integer.toString(width)));
         sign.run();
         canvas.text("key", width + 6, 5, words);
         canvas.close();

@@ -15,9 +15,11 @@ import java.util.stream.Stream;
 /** {@code cast.css} and a picture's own style sheet: written into SVG, and looked up rule by rule for pixels and for measuring text. */
 public final class Sheet {
 
+    // A notebook may also hold outputs of an earlier release, whose rules apply to the whole page. So a sheet whose looks
+    // change their meaning needs a new scope.
     public static final Sheet LANES = new Sheet("ds-ln", "lanes.css"), GRAPH = new Sheet("ds-gr", "graph.css"),
-            CHART = new Sheet("ds-ch", "chart.css"), ATLAS = new Sheet("ds-at", "atlas.css"), BELIEFS = new Sheet("ds-be", "beliefs.css"),
-            BUSY = new Sheet("ds-bu", "busy.css"), VIEW = new Sheet("ds-cv", "view.css");
+            CHART = new Sheet("ds-ch", "chart.css"), ATLAS = new Sheet("ds-at", "atlas.css"), BELIEFS = new Sheet("ds-bl", "beliefs.css"),
+            BUSY = new Sheet("ds-by", "busy.css"), VIEW = new Sheet("ds-vw", "view.css");
 
     private final String[] files;
     private final Map<String, Text> texts = new HashMap<>();
@@ -31,7 +33,7 @@ public final class Sheet {
 
     /** The looks of {@code scene.css} and of this file, whose rules replace those with the same selector. Keep it in a constant. */
     public static Sheet scene(String file) {
-        return new Sheet("ds-sc-" + file.replace(".css", "").replace('/', '-'), "scene.css", file);
+        return new Sheet("ds-sn-" + file.replace(".css", "").replace('/', '-'), "scene.css", file);
     }
 
     private Sheet(String scope, String... files) {

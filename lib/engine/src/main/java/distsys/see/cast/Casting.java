@@ -40,7 +40,7 @@ public final class Casting {
     /** In a class of its own, so that {@link #NONE} can be made first. */
     private static final class Names {
         static final Pattern PERSON = Pattern.compile("(?i:ann|bob|cy|cai|cat|cem|dan|dee|eve"
-                + "|cleo|alice|carol|dave|buyer|customers?|clerk|admin|operator|you)"
+                + "|cleo|alice|carol|dave|mallory|buyer|customers?|clerk|admin|operator|owner|you)"
                 + "|c\\d+|(?i:client).*|(?i:users?|reader|writer)-?\\d*");
         static final Pattern CLIENT = Pattern.compile(".*Client|Script|Asker|Customer");
         static final List<String> FIRST = List.of("Ann", "Bob");
@@ -62,6 +62,7 @@ public final class Casting {
     }
 
     private void identify(String name) {
+        if (name.isEmpty()) return;
         Tone.IDENTITIES.stream().filter(tone -> !identities.containsValue(tone)).findFirst()
                 .ifPresent(free -> identities.putIfAbsent(name, free));
     }
@@ -100,7 +101,9 @@ public final class Casting {
         var people = new LinkedHashSet<String>();
         for (String name : names) {
             Icon own = hints.icons().getOrDefault(name, byName(name));
-            if (own == Icon.PERSON || own == null && clients.contains(name)) people.add(name);
+            if (own == Icon.PERSON || own == null && clients.contains(name) && !Palette.isLeader(name)) {
+                people.add(name);
+            }
         }
         return new Casting(hints, people);
     }
@@ -117,6 +120,11 @@ public final class Casting {
 
     public List<String> followed() {
         return hints.followed();
+    }
+
+    /** All that the author has said, for a hash; empty without hints. */
+    public String hinted() {
+        return String.join(" ", followed()) + (hints.icons().isEmpty() ? "" : hints.icons());
     }
 
     public boolean isPerson(String node) {

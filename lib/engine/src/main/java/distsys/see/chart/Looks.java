@@ -12,8 +12,8 @@ import org.knowm.xchart.style.markers.Marker;
 import org.knowm.xchart.style.markers.SeriesMarkers;
 
 /**
- * How every chart looks: the colours of Okabe and Ito, told apart also by dash and by marker; the bundled fonts; a few horizontal grid
- * lines and nothing else.
+ * How every chart looks: the identity colours, told apart also by dash and by marker; the bundled fonts; a few horizontal grid lines and
+ * nothing else.
  */
 public final class Looks {
 
@@ -25,8 +25,9 @@ public final class Looks {
 
     private static final float[] PAPER_DASH = {6, 5};
     /** From the fifth on, series differ only in dashes and markers. */
-    private static final Color[] COLOURS = {token("id1"), token("id2"), token("id3"), token("rest"), token("id1"), token("id2")};
-    private static final float[][] DASHES = {null, {9, 4}, {2.5f, 3}, {9, 3, 2, 3}, {5, 3}, {14, 4}};
+    private static final Color[] COLOURS = {token("id1-vivid"), token("id2-vivid"), token("id3-vivid"), token("rest"),
+            token("id1-vivid"), token("id2-vivid")};
+    private static final float[][] DASHES = {null, {12, 4}, {5, 2}, {10, 3, 3, 3}, {6, 3}, {16, 4}};
     private static final Marker[] MARKERS = {SeriesMarkers.CIRCLE, SeriesMarkers.SQUARE, SeriesMarkers.TRIANGLE_UP, SeriesMarkers.DIAMOND,
             SeriesMarkers.TRIANGLE_DOWN, SeriesMarkers.CROSS};
 
@@ -43,7 +44,7 @@ public final class Looks {
     /** The line of the n-th series, from 0. */
     public static BasicStroke line(int n) {
         float[] dash = n == PAPER ? PAPER_DASH : DASHES[n % DASHES.length];
-        return new BasicStroke(n == PAPER ? 1.6f : 2.4f, BasicStroke.CAP_BUTT, BasicStroke.JOIN_ROUND, 10, dash, 0);
+        return new BasicStroke(n == PAPER ? 1.6f : 3.2f, BasicStroke.CAP_BUTT, BasicStroke.JOIN_ROUND, 10, dash, 0);
     }
 
     /** The marker of the n-th series, from 0. */

@@ -18,13 +18,13 @@ import org.knowm.xchart.style.markers.SeriesMarkers;
  * a dash of its own, unless the chart needs dashes for formulas or variants: then all measurements are solid.
  *
  * @param marks   where a line has its marker
- * @param stripes of a bar: 1 upright, 2 across, 3 both, for colour alone must not tell bars apart
+ * @param pattern of a bar: 1 pale with an outline, 2 striped, 3 both, for colour alone must not tell bars apart
  */
-record Pen(Color colour, BasicStroke stroke, Marker marker, Marks marks, boolean hollow, int stripes) {
+record Pen(Color colour, BasicStroke stroke, Marker marker, Marks marks, boolean hollow, int pattern) {
 
     enum Marks { NONE, MIDDLE, ALL }
 
-    static final int MARKER = 8;
+    static final int MARKER = 9;
     /** Up to so many values each is a point that was measured, and worth a marker. */
     static final int MARKERS_UP_TO = 24;
 
@@ -42,7 +42,7 @@ record Pen(Color colour, BasicStroke stroke, Marker marker, Marks marks, boolean
         Marker marker = Looks.marker(look);
         return switch (s.role()) {
             case MEASURED -> new Pen(colour, Looks.line(paired ? 0 : look), marker, marks, false, look & 3);
-            case VARIANT -> new Pen(colour, dashed(2.4f, PAIRED_DASH), new Hollow(marker), marks, true, 0);
+            case VARIANT -> new Pen(colour, dashed(3.2f, PAIRED_DASH), new Hollow(marker), marks, true, 0);
             case FORMULA -> formula(colour);
             case PAPER -> new Pen(Looks.colour(Looks.PAPER), dashed(1.6f, PAPER_DASHES[look % PAPER_DASHES.length]), new Hollow(marker),
                     Marks.NONE, true, 0);
@@ -73,18 +73,36 @@ record Pen(Color colour, BasicStroke stroke, Marker marker, Marks marks, boolean
             g.draw(new Rectangle2D.Double(left + 0.8, top, Math.max(0, right - left - 1.6), bottom - top));
             return;
         }
-        g.fill(new Rectangle2D.Double(left, top, right - left, bottom - top));
-        var lines = new Path2D.Double();
-        for (long x = Math.round(left) + 4; (stripes & 1) == 1 && x < right - 2; x += 7) {
-            lines.append(new Line2D.Double(x, top, x, bottom), false);
+        boolean isPale = (pattern & 1) == 1;
+        if (isPale) g.setColor(faded(0.3));
+        g.fill(rounded(left, top, right, bottom));
+        if (isPale && right - left > 2 && bottom - top > 2) {
+            g.setColor(colour);
+            g.setStroke(new BasicStroke(2));
+            g.draw(rounded(left + 1, top + 1, right - 1, bottom - 1));
         }
-        for (long y = Math.round(bottom) - 5; (stripes & 2) == 2 && y > top + 2; y -= 7) {
+        var lines = new Path2D.Double();
+        for (long y = Math.round(bottom) - 5; (pattern & 2) == 2 && y > top + 2; y -= 7) {
             lines.append(new Line2D.Double(left, y, right, y), false);
         }
         if (lines.getCurrentPoint() == null) return;
         g.setColor(new Color(150 << 24 | Tokens.rgb("paper"), true));
         g.setStroke(new BasicStroke(2));
         g.draw(lines);
+    }
+
+    /** Only the top corners are round. */
+    private static Path2D rounded(double left, double top, double right, double bottom) {
+        double r = right - left < 12 ? 0 : Math.min(5, bottom - top);
+        var outline = new Path2D.Double();
+        outline.moveTo(left, bottom);
+        outline.lineTo(left, top + r);
+        if (r > 0) outline.quadTo(left, top, left + r, top);
+        outline.lineTo(right - r, top);
+        if (r > 0) outline.quadTo(right, top, right, top + r);
+        outline.lineTo(right, bottom);
+        outline.closePath();
+        return outline;
     }
 
     /** A sample of a series of this kind, 16 pixels high, with its top left corner at this point. */

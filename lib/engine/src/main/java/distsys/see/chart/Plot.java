@@ -14,6 +14,9 @@ import org.knowm.xchart.style.markers.SeriesMarkers;
 /** The data of a chart in the rectangle between two axes. Lines, points and bands are drawn by XChart. */
 final class Plot {
 
+    /** Shading a line of more points would cost too many bytes. */
+    private static final int MOST_SHADED = 300;
+
     private final ChartContent chart;
     private final Axis x, y;
     private final XYChart plot;
@@ -38,7 +41,8 @@ final class Plot {
         var drawn = new Plot(chart, x, y);
         var recorder = new Recorder();
         for (Bar b : bars(chart)) drawn.bar(recorder, b);
-        for (Series s : chart.series()) if (s.kind() == Series.Kind.BAND) drawn.band(s);
+        for (Series s : chart.series()) if (s.kind() == Series.Kind.BAND) drawn.band(s.xs(), s.ys(), s.highs(), Pen.of(chart, s));
+        if (chart.series().size() == 1) drawn.shadeBelow(chart.series().getFirst());
         for (Series s : chart.series()) {
             if (s.isLine()) drawn.line(s.drawn(), Pen.of(chart, s));
             if (s.kind() == Series.Kind.POINTS) drawn.points(s.xs(), s.ys(), Pen.of(chart, s));
@@ -82,21 +86,29 @@ final class Plot {
         return on;
     }
 
-    private void band(Series s) {
-        int n = s.xs().length;
+    /** A line on its own stands on its axis, if that begins at zero. */
+    private void shadeBelow(Series s) {
+        if (!s.isLine() || s.role() != Series.Role.MEASURED || y.log() || y.from() != 0 || s.xs().length > MOST_SHADED) return;
+        double[] xs = s.drawn().xs(), ys = s.drawn().ys();
+        boolean isFunction = IntStream.range(0, xs.length).allMatch(i -> Double.isFinite(ys[i]) && (i == 0 || xs[i - 1] <= xs[i]));
+        if (isFunction && xs.length > 1) band(xs, new double[xs.length], ys, Pen.of(chart, s));
+    }
+
+    private void band(double[] at, double[] lows, double[] highs, Pen pen) {
+        int n = at.length;
         var xs = new double[2 * n + 1];
         var ys = new double[2 * n + 1];
         for (int i = 0; i < n; i++) {
-            xs[i] = s.xs()[i];
-            ys[i] = floor(s.highs()[i]);
-            xs[2 * n - 1 - i] = s.xs()[i];
-            ys[2 * n - 1 - i] = floor(s.ys()[i]);
+            xs[i] = at[i];
+            ys[i] = floor(highs[i]);
+            xs[2 * n - 1 - i] = at[i];
+            ys[2 * n - 1 - i] = floor(lows[i]);
         }
         xs[2 * n] = xs[0];
         ys[2 * n] = ys[0];
         XYSeries area = series(xs, ys);
         area.setXYSeriesRenderStyle(XYSeriesRenderStyle.PolygonArea);
-        area.setFillColor(Pen.of(chart, s).tint());
+        area.setFillColor(pen.tint());
         area.setLineColor(Looks.CLEAR).setLineStyle(new BasicStroke(0));
     }
 

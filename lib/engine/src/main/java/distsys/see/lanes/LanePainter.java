@@ -161,7 +161,7 @@ final class LanePainter {
         if (index > 0 && lane.name().equals(chart.lanes.get(index - 1).name())) return;
         int x = at.isTall ? across : Canvas.MARGIN + Cast.HEAD / 2 - 2;
         int y = at.isTall ? Cast.HEAD / 2 + 6 - headHeight(at) : across;
-        Cast.body(canvas, lane.body(), lane.tone(), x, y, Cast.HEAD);
+        if (lane.body() != null) Cast.body(canvas, lane.body(), lane.tone(), x, y, Cast.HEAD);
         if (lane.tone() == Tone.LEAD) Cast.body(canvas, Icon.CROWN, Tone.LEAD, x, y - 17, 20);
         Tone ofName = Tone.IDENTITIES.contains(lane.tone()) ? lane.tone() : Tone.INK;
         canvas.open("head", ofName.key(), 0, 0, Map.of());

@@ -42,11 +42,6 @@ public final class Pointers {
         quotes.add(new Quote(place, words));
     }
 
-    /** The step of the callout; -1 if there is none. */
-    public long keyStep() {
-        return pointers.isEmpty() ? -1 : loudest().step();
-    }
-
     private Pointer loudest() {
         return pointers.reversed().stream().filter(Pointer::isViolation).findFirst()
                 .orElse(pointers.getLast());

@@ -29,6 +29,9 @@ public final class Troubles {
 
     private static final List<String> RESTARTS = List.of("restarts");
 
+    private static final int MOST = 100;
+
+    private int outages, partitions;
     private final LaneChart chart;
     private final Trace trace;
     private final ToDoubleFunction<Event> instant;
@@ -53,9 +56,13 @@ public final class Troubles {
         cuts = Cut.of(trace);
     }
 
+    /** Of each sort, only the first hundred in the picture; a notice says if there are more. */
     public void addAll() {
         addOutages();
         cuts.forEach(this::addPartition);
+        if (Math.max(outages, partitions) > MOST) {
+            chart.notices.add("only the first " + MOST + " faults of each kind are drawn");
+        }
     }
 
     private void addOutages() {
@@ -66,7 +73,7 @@ public final class Troubles {
             if (!begins && !ends || !nodes.contains(e.node())) continue;
             if (since.containsKey(e.node())) addOutage(since.remove(e.node()), at(e));
             if (begins) since.put(e.node(), e);
-            if (isShown(at(e))) addSign(e);
+            if (isShown(at(e)) && outages <= MOST) addSign(e);
         }
         for (Event begin : since.values()) addOutage(begin, LaneChart.AFTER);
     }
@@ -80,7 +87,7 @@ public final class Troubles {
     }
 
     private void addOutage(Event begin, double end) {
-        if (at(begin) > 1 || end < 0) return;
+        if (at(begin) > 1 || end < 0 || ++outages > MOST) return;
         boolean isCrash = begin.kind() == Kind.CRASH;
         String why = Halt.is(begin) ? Words.inside(begin)
                 : begin.payload().isEmpty() ? "" : ": " + Words.brief(begin.payload());
@@ -111,7 +118,7 @@ public final class Troubles {
 
     private void addPartition(Cut cut) {
         double from = at(cut.cut()), to = cut.heal() == null ? LaneChart.AFTER : at(cut.heal());
-        if (from > 1 || to <= 0) return;
+        if (from > 1 || to <= 0 || ++partitions > MOST) return;
         List<Integer> walls = walls(cut);
         String sides = Words.partition(cut.cut().payload());
         // One tear says it all, if it cuts every lane from those on its other side, both ways.

@@ -45,13 +45,7 @@ public final class Board {
 
     /** A document of its own, which follows the browser's theme as the site's pictures do. */
     public static String page(JsonNode level) {
-        return Page.document(level.get("title").asText(), """
-                main { max-width: 1010px; margin: auto; }
-                @media screen and (prefers-color-scheme: dark) {
-                  :root { color-scheme: light dark; }
-                  main { filter: invert(.9) hue-rotate(180deg); }
-                }
-                """, html(level));
+        return Page.document(level.get("title").asText(), "main { max-width: 1010px; margin: auto; }\n", html(level));
     }
 
     private static String cards(JsonNode table) {

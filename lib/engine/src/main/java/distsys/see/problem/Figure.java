@@ -6,6 +6,7 @@ import distsys.see.canvas.Canvas;
 import distsys.see.canvas.Sheet;
 import distsys.see.canvas.SvgCanvas;
 import distsys.see.canvas.Tokens;
+import distsys.see.canvas.Tone;
 import distsys.see.html.Sizes;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +26,7 @@ public record Figure(String html, String text) {
 
     static final int WIDTH = Sizes.NARROW;
     static final Sheet SHEET = Sheet.scene("blocks.css");
-    private static final List<String> TONES = List.of("work", "wait", "good", "action", "harm", "down");
+    private static final List<Tone> TONES = List.of(Tone.ID1, Tone.ID2, Tone.ID3, Tone.LEAD, Tone.REST);
     private static final String CELL = "padding:3px 7px;border:1px solid " + Tokens.RULE + ";color:" + Tokens.INK
             + ";text-align:left;background:";
 
@@ -69,7 +70,7 @@ public record Figure(String html, String text) {
                 canvas.text("who", 0, y + 17, row.getKey());
                 for (int at = 0; at < row.getValue().size(); at++) {
                     String label = row.getValue().get(at).toString();
-                    canvas.open("block", TONES.get(labels.indexOf(label) % TONES.size()), left + at * pitch, y, Map.of());
+                    canvas.open("block", TONES.get(labels.indexOf(label) % TONES.size()).key(), left + at * pitch, y, Map.of());
                     canvas.rectangle("box", 0, 0, pitch - 3, 24, 3);
                     canvas.text("word-mid", pitch / 2 - 1, 17, label);
                     canvas.close();

@@ -2,6 +2,7 @@ package distsys.see.problem;
 
 import distsys.see.canvas.Canvas;
 import distsys.see.canvas.Route;
+import distsys.see.canvas.Tone;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,7 @@ public final class TimeFigure {
     /** An arrow from one lane to another. */
     public TimeFigure message(int sender, int sent, int receiver, int received) {
         lowerEnds.add(sender > receiver ? List.of(sender, sent) : List.of(receiver, received));
-        return toned("work", canvas -> {
+        return toned(Tone.REST, canvas -> {
             Route route = Route.straight(x(sent), y(sender), x(received), y(receiver));
             route.draw(canvas, "stroke", 10);
             canvas.polygon("solid", route.head(3, 10, 9));
@@ -59,18 +60,14 @@ public final class TimeFigure {
     public TimeFigure lost(int sender, int sent, int receiver, int due) {
         int x = (x(sent) + 2 * x(due)) / 3, y = (y(sender) + 2 * y(receiver)) / 3;
         if (sender > receiver) lowerEnds.add(List.of(sender, sent));
-        return toned("harm", canvas -> {
+        return toned(Tone.FAULT, canvas -> {
             canvas.line("stroke", x(sent), y(sender), x, y);
             canvas.cross("stroke", x, y, 5);
         });
     }
 
-    /**
-     * An interval, with its label above it.
-     *
-     * @param tone "work", "wait", "good", "harm", "down" or "action", as in {@code scene.css}
-     */
-    public TimeFigure bar(int lane, int start, int end, String label, String tone) {
+    /** An interval, with its label above it. */
+    public TimeFigure bar(int lane, int start, int end, String label, Tone tone) {
         int half = Figure.SHEET.width("word-mid", label) / 2 + 1, middle = Math.min((x(start) + x(end)) / 2, Figure.WIDTH - half);
         labels.add(canvas -> canvas.haloed("word-mid", middle, y(lane) - 11, label));
         return toned(tone, canvas -> canvas.rectangle("box", x(start), y(lane) - 6, x(end) - x(start), 12, 3));
@@ -95,9 +92,9 @@ public final class TimeFigure {
         });
     }
 
-    private TimeFigure toned(String tone, Consumer<Canvas> draw) {
+    private TimeFigure toned(Tone tone, Consumer<Canvas> draw) {
         lines.add(canvas -> {
-            canvas.open("shape", tone, 0, 0, Map.of());
+            canvas.open("shape", tone.key(), 0, 0, Map.of());
             draw.accept(canvas);
             canvas.close();
         });

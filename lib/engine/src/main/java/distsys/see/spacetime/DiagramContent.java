@@ -22,7 +22,7 @@ import java.util.List;
  * @param cut          the events that a cut runs through
  * @param chosenFields the fields that the author has chosen; empty if none
  * @param reason       the line of causes that is pointed out; null if none is
- * @param simple       whether the live diagram has only its slider
+ * @param simple       whether the live diagram has no filters, zoom or shading
  * @param warp         how the time of {@code drawn} is laid out
  * @param settings     the subtitle of a diagram that was given none
  * @param isOrdered    whether the author has chosen the order of the lanes
@@ -86,6 +86,6 @@ public record DiagramContent(Trace trace, String title, String whatWasRun, Windo
         String run = large ? "events " + trace.total() + ", digest " + trace.digest() : trace.toText();
         return Hash.of(run, title, whatWasRun, window.note(), notes.toString() + (reason == null ? "" : reason) + (simple ? "simple" : "")
                 + (cut.isEmpty() ? "" : cut) + String.join(" ", chosenFields) + (detail.equals(Detail.NONE) ? "" : detail),
-                (selected == null ? "" : selected.toString()) + String.join(" ", cast.casting.followed()));
+                (selected == null ? "" : selected.toString()) + cast.casting.hinted());
     }
 }

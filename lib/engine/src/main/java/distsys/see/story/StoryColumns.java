@@ -3,6 +3,7 @@ package distsys.see.story;
 import distsys.model.NodeId;
 import distsys.see.canvas.Sheet;
 import distsys.see.text.Fields;
+import distsys.see.text.Lines;
 import distsys.see.text.Log;
 import distsys.see.text.Words;
 import distsys.trace.Event;
@@ -38,7 +39,7 @@ final class StoryColumns {
 
     StoryColumns(Story of) {
         this.of = of;
-        servers = of.trace().nodes().stream().filter(of::isServer).toList();
+        servers = Lines.of(of.trace()).shown().stream().filter(of::isServer).sorted().toList();
         fields = of.options.chosenFields() != null ? of.options.chosenFields() : of.options.log() != null ? List.of() : changing();
         for (Scenes.Scene s : of.scenes().scenes) of.statesAfter(s.until()).forEach(this::measure);
         of.statesAfter(of.last()).forEach(this::measure);

@@ -6,10 +6,8 @@ import distsys.trace.Kind;
 import distsys.trace.Trace;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
@@ -26,11 +24,9 @@ public final class Lines {
     private static final int MOST_LINES = 40, MOST_PARTITIONS = 20;
 
     private final List<NodeId> shown;
-    private final Map<NodeId, Integer> rows = new HashMap<>();
 
     private Lines(List<NodeId> shown) {
         this.shown = List.copyOf(shown);
-        for (NodeId node : shown) rows.put(node, rows.size());
     }
 
     public static Lines of(Trace trace) {
@@ -75,10 +71,5 @@ public final class Lines {
     /** The nodes with a line, from the top. */
     public List<NodeId> shown() {
         return shown;
-    }
-
-    /** How many lines are above that of this node. */
-    public int row(NodeId node) {
-        return rows.getOrDefault(node, 0);
     }
 }

@@ -88,7 +88,7 @@ public final class Palette {
         return looks.getOrDefault(value, 0);
     }
 
-    /** In the order of a legend. */
+    /** The quiet one first, then leaders, then familiar ones. */
     public Set<String> values() {
         return looks.keySet();
     }

@@ -2,6 +2,7 @@ package distsys.see.timeline;
 
 import distsys.model.NodeId;
 import distsys.see.canvas.Canvas;
+import distsys.see.canvas.Icon;
 import distsys.see.canvas.Tone;
 import distsys.see.cast.CastRun;
 import distsys.see.cast.Casting;
@@ -86,6 +87,10 @@ public final class IntervalScene implements LaneScene {
         timed = Math.min(1, 0.78 / last);
         frames = refusal().isEmpty() ? List.copyOf(knots) : List.of(key);
         chart = new LaneChart(lanes, cast.casting, false);
+        // A row that the author has added, such as "page 1", is no server.
+        List<String> nodes = trace.nodes().stream().map(NodeId::name).toList();
+        chart.lanes.replaceAll(lane -> lane.body() != Icon.SERVER || nodes.contains(lane.name()) ? lane
+                : new LaneChart.Lane(lane.name(), null, lane.tone()));
         if (refusal().isEmpty()) fill(trace);
     }
 

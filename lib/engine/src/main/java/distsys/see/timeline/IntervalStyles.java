@@ -34,7 +34,8 @@ final class IntervalStyles {
     LaneChart.Bar bar(Bar bar, LaneChart.Place begin, int track, double end, String label,
                       boolean isWrong) {
         String words = bar.fact().words();
-        int familiar = bar.fact().sort() == Sort.STATE ? Palette.familiar(words.split(",")[0]) : 0;
+        int familiar = bar.fact().sort() == Sort.STATE ? Palette.familiar(words.split(",", -1)[0])
+                : 0;
         Tone own = familiar > 0 && !Tone.IDENTITIES.contains(Palette.tone(familiar))
                 ? Palette.tone(familiar) : bySort(bar);
         Tone tone = casting.toneIn(words, TONES.getOrDefault(plan.tone(words, ""), own));

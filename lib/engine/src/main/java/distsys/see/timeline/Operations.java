@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 /**
  * Everything that is drawn in a timeline, and the same in words.
  *
- * @param key what a bar means, for the legend
+ * @param key what a bar means, for the small print
  * @param points the bars that have a linearization point, in the order of those points
  */
 public record Operations(String title, String subtitle, String key, List<Bar> bars, List<Bar> points) {

@@ -16,6 +16,7 @@ import distsys.trace.Span;
 import distsys.trace.Times;
 import distsys.trace.Trace;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -31,6 +32,7 @@ public final class StateRows implements LaneScene {
     private static final double NARROWEST = 0.005;
 
     private final Trace trace;
+    private final Map<NodeId, List<Down>> outages = new HashMap<>();
     private final List<String> fields;
     private final List<Span> spans;
     private final List<NodeId> nodes;
@@ -98,10 +100,14 @@ public final class StateRows implements LaneScene {
         return time < from ? LaneChart.BEFORE : time > to ? LaneChart.AFTER : (double) (time - from) / (to - from);
     }
 
+    private List<Down> downs(NodeId node) {
+        return outages.computeIfAbsent(node, _ -> Down.of(trace, node));
+    }
+
     private void addBars(NodeId node) {
         double free = LaneChart.BEFORE;
         List<Span> own = of(node);
-        List<Down> downs = Down.of(trace, node);
+        List<Down> downs = downs(node);
         boolean endsUp = !trace.isCutOff() && downs.stream().noneMatch(down -> down.to() >= trace.end());
         for (Down down : downs) if (down.from() >= from && down.from() <= to) steps.putIfAbsent(down.from(), new ArrayList<>());
         for (Span span : own) {
@@ -138,7 +144,7 @@ public final class StateRows implements LaneScene {
 
     @Override public String words(int frame) {
         long time = times.get(frame);
-        Stream<String> crashes = nodes.stream().filter(node -> Down.of(trace, node).stream()
+        Stream<String> crashes = nodes.stream().filter(node -> downs(node).stream()
                 .anyMatch(down -> down.from() == time && !down.paused())).map(node -> node.name() + " crashes.");
         return Stream.concat(crashes, steps.get(time).stream().map(span -> span.node().name() + ": " + words(span) + "."))
                 .limit(4).collect(Collectors.joining(" "));

@@ -93,9 +93,6 @@ public final class Touchable implements Responders.Responder {
         if (first == null || !refusal(first.trace()).isEmpty()) return null;
         ObjectNode hello = Responders.object().put("script", Scripts.ofTouch()).put("title", look.title()).put("from", look.from())
                 .put("to", look.to()).put("opener", look.opener());
-        Trace trace = first.trace();
-        var cast = new CastRun(trace, Casting.of(trace, trace.nodes().stream().map(NodeId::name).toList(), Hints.NONE));
-        hello.put("cast", Json.of(cast.json(trace.nodes(), trace.events())));
         return hello.set("run", described(List.of()));
     }
 
@@ -114,6 +111,9 @@ public final class Touchable implements Responders.Responder {
                 .put("measures", both(before.measures(), now.measures()).size())
                 .put("isCutShort", now.isCutShort() || now.trace().total() > 2 * MOST_EVENTS)
                 .put("java", look.java() == null || changes.isEmpty() ? "" : look.java() + branch.java() + ".touch()");
+        Trace both = difference.both();
+        var cast = new CastRun(both, Casting.of(now.trace(), both.nodes().stream().map(NodeId::name).toList(), Hints.NONE));
+        run.put("cast", Json.of(cast.json(both.nodes(), both.events())));
         // Labels travel beside the trace, because a change names its message by the real type.
         ArrayNode labels = run.putArray("labels");
         difference.both().events().stream().filter(Event::isMessage).map(Event::payload).distinct().forEach(message -> {

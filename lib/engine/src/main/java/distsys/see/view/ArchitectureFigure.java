@@ -165,7 +165,7 @@ final class ArchitectureFigure {
             return new Box(disc.x(), top, disc.width(), all.y() + all.height() + 2 - top);
         }
         return arrows.boxes().entrySet().stream()
-                .filter(tag -> tag.getKey().label.equals(callout.about()))
+                .filter(tag -> tag.getKey().label.equals(Shorthand.cut(callout.about())))
                 .map(tag -> tag.getValue().grown(0, 2)).findFirst().orElse(null);
     }
 

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Places the nodes of the architecture diagram in tiers, and the ends of the arrows around them. In a wide diagram tiers are columns. In
@@ -25,7 +26,7 @@ final class Boxes {
     private static final int RADIUS = 40, SMALL_RADIUS = 27, BESIDE = 14, GAP = 26, PANEL = 16, PANEL_HEAD = 30;
     /** How far apart arrows between the same two nodes are: with labels on them, and with numbers. */
     private static final int LABELS_APART = 33, NUMBERS_APART = 25;
-    private static final int[] BENDS = {0, 40, -40, 80, -80, 125, -125, 180, -180, 235, -235};
+    private static final int[] BENDS = {0, 40, -40, 60, -60, 80, -80, 110, -110, 125, -125, 180, -180, 235, -235};
 
     /** A side of a node: toward the previous or next tier, or toward its neighbours in its own. */
     private enum Side { BACK, FORTH, BEFORE, AFTER }
@@ -83,7 +84,13 @@ final class Boxes {
     private boolean isPanel(int index) {
         List<NodeId> tier = tiers.get(index);
         return index == tiers.size() - 1 && index > 0 && tier.size() >= 3 && !talks(tier) && run.members.regions().isEmpty()
-                && tier.stream().map(node -> run.members.kind(node) + run.members.role(node)).distinct().count() == 1;
+                && tier.stream().map(this::sort).distinct().count() == 1;
+    }
+
+    /** Equals have one class, and one role or else one name apart from its number. */
+    private String sort(NodeId node) {
+        String role = run.members.role(node);
+        return run.members.kind(node) + (role.isEmpty() ? node.name().replaceAll("\\d+$|^\\p{Lu}$", "") : role);
     }
 
     /** The outer tiers have their cards outside, unless that takes the room of arrows for nothing. Other cards are below their nodes. */
@@ -242,21 +249,23 @@ final class Boxes {
         int centre = alike.stream().mapToInt(end -> offset(end, a) + offset(end, b)).sum() / alike.size();
         int lacking = wanted - (offset(arrow, a) + offset(arrow, b) - centre) / 2, bulge = lacking * wanted > 0 ? lacking : 0;
         int outwards = side != side(b, a) ? 0 : (side == Side.FORTH ? 1 : -1) * (90 + Math.abs(wanted) * 2);
-        // Toward a node that talks to others too, they have to close ranks early.
-        int first = bulge * 4 / 3, second = first;
-        if (isWide && isShared(arrow, a) != isShared(arrow, b)) {
-            NodeId own = isShared(arrow, a) ? b : a;
-            int wide = Math.abs(wanted) > Math.abs(offset(arrow, own)) ? 2 * (wanted - offset(arrow, own)) + wanted / 4 : 0;
-            first = own.equals(a) ? wide : offset(arrow, a);
-            second = own.equals(b) ? wide : offset(arrow, b);
+        // Toward a node that talks to others too, they close ranks early and run straight.
+        boolean fansOut = isWide && isShared(arrow, a), fansIn = isWide && isShared(arrow, b);
+        int own = offset(arrow, fansOut ? b : a), wide = Math.abs(wanted) > Math.abs(own) ? 2 * (wanted - own) + wanted / 4 : 0;
+        Point from = port(arrow, a), to = port(arrow, b);
+        int third = isUpright(side) || outwards != 0 ? 0 : (to.y() - from.y()) * 9 / 20;
+        int first = fansOut ? third + (fansIn ? bulge : wide / 3) : fansIn ? wide + third / 2 : bulge * 4 / 3;
+        int second = fansIn ? -third + (fansOut ? bulge : wide / 3) : fansOut ? wide - third / 2 : bulge * 4 / 3;
+        List<Seat> others = seats.keySet().stream().filter(node -> !node.equals(a) && !node.equals(b)).map(seats::get).toList();
+        // If it cannot keep clear of everything, it at least runs through no node.
+        for (List<Box> obstacles : List.of(others.stream().map(seat -> seat.whole().grown(12, 16)).toList(),
+                others.stream().flatMap(seat -> Stream.of(seat.disc(), seat.words())).toList(), others.stream().map(Seat::disc).toList())) {
+            for (int bend : BENDS) {
+                Wire way = Wire.between(from, to, isUpright(side), first + bend, second + bend, outwards);
+                if (!way.hits(obstacles) && way.at(0.5).x() >= left + 12 && way.at(0.5).x() <= left + width - 12) return way;
+            }
         }
-        List<Box> obstacles = seats.entrySet().stream().filter(seat -> !seat.getKey().equals(a) && !seat.getKey().equals(b))
-                .map(seat -> seat.getValue().whole().grown(12, 16)).toList();
-        for (int bend : BENDS) {
-            Wire way = Wire.between(port(arrow, a), port(arrow, b), isUpright(side), first + bend, second + bend, outwards);
-            if (!way.hits(obstacles) && way.at(0.5).x() >= left + 12 && way.at(0.5).x() <= left + width - 12) return way;
-        }
-        return Wire.between(port(arrow, a), port(arrow, b), isUpright(side), first, second, outwards);
+        return Wire.between(from, to, isUpright(side), first, second, outwards);
     }
 
     /** Whether arrows from other nodes end on the same side of this one. */

@@ -13,10 +13,12 @@ import distsys.see.view.Face.Status;
 import distsys.see.view.Piece.Align;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -44,10 +46,11 @@ final class Card {
         }
 
         static Needs of(Members members, Collection<Face> faces) {
+            List<String> wrong = members.all.stream().map(node -> members.extras.wrongAt(node.name())).distinct().toList();
             int badge = 0, row = 0, rows = 0, cell = 0;
             long entries = -1;
             String word = "";
-            boolean hasThings = false, mayHaveThings = !members.extras.things().isEmpty() || !members.casting.followed().isEmpty();
+            boolean hasThings = false, mayHaveThings = members.extras.isSketch() || !members.casting.followed().isEmpty();
             var measured = new HashMap<String, Integer>();
             Function<String, Integer> width = text -> measured.computeIfAbsent(text, _ -> SHEET.width("word", text));
             for (Face face : faces) {
@@ -56,7 +59,9 @@ final class Card {
                 badge = Math.max(badge, width.apply(face.badge()));
                 rows = Math.max(rows, face.rows().size());
                 for (Face.Line line : face.rows()) {
-                    Things things = mayHaveThings && line.label().isEmpty() ? Things.of(line.value(), members, "", 0, Align.LEFT) : null;
+                    Things things = !mayHaveThings || !line.label().isEmpty() ? null : wrong.stream()
+                            .map(thing -> Things.of(line.value(), members, thing, 0, Align.LEFT)).filter(Objects::nonNull)
+                            .max(Comparator.comparingInt(Things::needs)).orElse(null);
                     hasThings |= things != null;
                     String value = line.value().isEmpty() ? "–" : line.value();
                     row = Math.max(row, things != null ? things.needs() : width.apply(line.label()) + width.apply(value) + 6);
@@ -158,7 +163,7 @@ final class Card {
     static Piece.Disc disc(Playback run, NodeId node, Face face, int radius) {
         Casting casting = run.members.casting;
         boolean isUp = face.status() == Status.UP;
-        boolean isCalledSo = casting.leads(node.name()) || Palette.isLeader(run.members.role(node).replaceFirst(" of .*", ""));
+        boolean isCalledSo = casting.leads(node.name()) || run.members.role(node).matches("(leader|primary|master)( of .*)?");
         boolean leads = isUp && (face.word().isEmpty() ? isCalledSo : Palette.isLeader(face.word()));
         Tone tone = leads ? Tone.LEAD : isUp && casting.isPerson(node.name()) ? casting.tone(node.name()) : tone(run, face);
         return new Piece.Disc(casting.body(node.name()), tone, radius, face.status(), leads);

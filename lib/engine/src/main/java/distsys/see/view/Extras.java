@@ -53,6 +53,6 @@ public record Extras(Hints hints, List<String> things, List<String> partitions,
     /** The thing that is framed at this node; empty if there is none. */
     String wrongAt(String node) {
         return callouts.stream().filter(one -> one.isViolation() && one.about().equals(node))
-                .map(Callout::thing).findFirst().orElse("");
+                .map(Callout::thing).filter(thing -> !thing.isEmpty()).findFirst().orElse("");
     }
 }

@@ -115,7 +115,7 @@ final class Request {
         return all;
     }
 
-    /** What the legend calls a partition: {@code partition from step 3}. */
+    /** The words on a partition: {@code partition from step 3}. */
     String wallName(String partition) {
         var name = new StringBuilder(partition.contains("/>") ? "one-way partition" : "partition");
         for (Number number : numbers) {

@@ -7,6 +7,7 @@ import distsys.see.cast.Cast;
 import distsys.see.cast.Casting;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A line of a card that names things, drawn as blocks.
@@ -29,12 +30,15 @@ record Things(String words, String label, List<Block> blocks, int width, Align a
     static Things of(String text, Members members, String wrong, int width, Align align) {
         List<String> aligned = members.extras.things(), all = List.of(text.split("[\\s,=]+"));
         List<String> known = aligned.isEmpty() ? members.casting.followed() : aligned;
-        List<String> held = all.stream().filter(known::contains).toList();
+        List<String> held = all.stream()
+                .filter(word -> known.contains(word) || !wrong.isEmpty() && word.equals(wrong))
+                .toList();
         String label = String.join(" ", all.stream().filter(word -> !held.contains(word)).toList());
-        if (held.isEmpty() || aligned.isEmpty() && !label.isEmpty()) return null;
+        boolean isSentence = aligned.isEmpty() && !label.isEmpty() && !held.contains(wrong);
+        if (held.isEmpty() || isSentence) return null;
         Casting casting = members.casting;
         var blocks = new ArrayList<Block>();
-        for (String thing : aligned.isEmpty() ? held : aligned) {
+        for (String thing : Stream.concat(aligned.stream(), held.stream()).distinct().toList()) {
             Icon icon = casting.thing(thing);
             int needed = Math.max(28, SHEET.width("word", thing) + (icon == null ? 14 : 40));
             blocks.add(new Block(held.contains(thing) ? thing : "", casting.toneIn(thing, Tone.REST),

@@ -26,12 +26,14 @@ function inlineStill(sizes) {
     svg.style.cssText = "display:block;width:100%;height:100%";
     svg.querySelector("title")?.remove();
     shadow.replaceChildren(document.importNode(svg, true));
-    image.style.opacity = 0;
+    sizes.classList.add("ds-inlined");
   }
 
   host.ariaHidden = "true";
   sizes.style.position = "relative";
-  sizes.append(host);
+  // Paper has another width, and gets the image.
+  sizes.append(host, Object.assign(document.createElement("style"), {textContent:
+    "@media screen{.ds-inlined>img{opacity:0}}@media print{.ds-inlined>div{display:none}}"}));
   // If the drawing cannot be fetched, the image simply stays.
   const observer = new ResizeObserver(() => follow().catch(() => host.remove()));
   observer.observe(image);

@@ -18,7 +18,7 @@ function shape(name, attributes, source) {
 function Stage(film, layout, choose) {
   const [width, height, radius] = layout.size, parsed = new Map(), shown = new Map();
   const copy = source => (parsed.get(source) ?? parsed.set(source, shape("g", {}, source)).get(source)).cloneNode(true);
-  const svg = shape("svg", {"class": "ds-cv ds-stage", viewBox: `0 0 ${width} ${height}`, role: "img", style: `max-width:${1.15 * width}px`,
+  const svg = shape("svg", {"class": "ds-vw ds-stage", viewBox: `0 0 ${width} ${height}`, role: "img", style: `max-width:${1.15 * width}px`,
     "aria-label": "The nodes and the messages in flight. The sentence below says what happens, and Inspect reads out any of them."});
   const walls = shape("g", {}), lines = shape("g", {}), pills = shape("g", {}),
     halo = shape("circle", {"class": "ds-chosen", r: radius + 10});

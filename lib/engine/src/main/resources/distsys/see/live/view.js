@@ -142,7 +142,7 @@ function enliven(root, json) {
   /** -1 if there is none. From the diagram, either button leads to where the animation stands. */
   function nextStop(at, direction) {
     const {stops} = player.film;
-    if (!still.hidden) return Math.round(player.position);
+    if (!still.hidden && at >= 0 && at <= player.film.length) return Math.round(player.position);
     return (direction > 0 ? stops.find(stop => stop > at) : stops.findLast(stop => stop < at)) ?? -1;
   }
 

@@ -17,6 +17,7 @@ const FAULTS = new Set(["crash", "restart", "pause", "resume", "cut", "heal", "f
 /** A run of no more events than this is drawn whole: see Window. */
 const WHOLE = 400;
 const SHADES = "filled: causal past · hollow: causal future · dashed: concurrent";
+const SIGNS = {crash: "crash", pause: "pause", cut: "partition"};
 const PAGE = 100, MOST_ROWS = 12, MOST_FLYING = 8;
 
 function enliven(root, story, drawings, options) {
@@ -38,7 +39,9 @@ function enliven(root, story, drawings, options) {
   const here = () => at < 0 ? start : at;
   let view = null, tone = new Array(count).fill("n"), match = null, matched = count, why = null, listFrom = -1;
   // The library's own drawing is shown until the reader asks for another view or for other details.
-  let isStill = false, hasStepped = false, moments = [];
+  let isStill = false, hasStepped = false;
+  let moments = [...violations.map(i => [0, i, "violation", "harm", "warning"]), ...troubles.filter(i => story.kind[i] in SIGNS)
+    .map(i => [0, i, story.kind[i] === "cut" ? "partition" : story.deed(i), "fault", SIGNS[story.kind[i]]])];
   const first = story.time[0] || 0, last = Math.max(first + 1, story.time[count - 1] || 0);
   const whole = [options.from <= first && options.to >= last ? Math.min(first, options.from) : first, last];
 

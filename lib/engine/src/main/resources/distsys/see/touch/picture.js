@@ -136,7 +136,7 @@ function DifferencePicture(choose, moved) {
     show(changed, differs) {
       [run, isChanged, chosen, pointed] = [changed, differs, null, null];
       const culprit = run.story.place.get(run.culprit), notes = culprit === undefined ? [] : [[culprit, "fails here", true]];
-      picture = Picture(svg, run.story, {notes, cut: [], title: run.failure, selected: -1, cast: JSON.parse(hello.cast)});
+      picture = Picture(svg, run.story, {notes, cut: [], title: run.failure, selected: -1, cast: JSON.parse(run.cast)});
       const first = run.story.time[run.fates.search(/[^s]/)];
       look(isMoved && !(first < view[0] || first > view[1]) ? view : suitable());
     },
