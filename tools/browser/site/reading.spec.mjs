@@ -62,7 +62,7 @@ test.describe('on a phone', () => {
     await expect(page.locator('html')).not.toHaveClass(/unread/);
     const [events, vectors] = ['#13 comes', 'A vector counts'].map((hasText) => page.locator('.ds-trace', { hasText }));
     await events.getByRole('slider').scrollIntoViewIfNeeded();
-    for (const hasText of [/^#13$/, /^#24$/]) await expectSeen(events.locator('text.flagname', { hasText }));
+    for (const hasText of [/^#13$/, /^#24$/]) await expectSeen(events.locator(':is(.speech, .callout) text', { hasText }));
     await vectors.getByRole('slider').scrollIntoViewIfNeeded();
     await expect(vectors.locator('.e.f'), 'c2 is in the future').toHaveCount(1);
     await expect(vectors.locator('.m.p'), 'the message from a1 is in the past').toHaveCount(1);

@@ -33,9 +33,11 @@ public final class Lines {
         return of(trace, UnaryOperator.identity());
     }
 
-    /** @param order the one that is wanted, as far as partitions allow */
+    /** @param order the one that is wanted, as far as partitions allow, and unless it makes the arrows much longer */
     public static Lines of(Trace trace, UnaryOperator<List<NodeId>> order) {
-        var best = new Lines(order.apply(takingPart(trace)));
+        List<NodeId> given = takingPart(trace), wanted = order.apply(given);
+        boolean isLonger = !wanted.equals(given) && 4 * span(trace, wanted) > 5 * span(trace, given);
+        var best = new Lines(isLonger ? given : wanted);
         if (best.shown.size() > MOST_LINES || trace.keptOfKind(Kind.CUT).size() > MOST_PARTITIONS) return best;
         List<Cut> cuts = Cut.of(trace);
         for (Cut cut : cuts) {
@@ -43,6 +45,12 @@ public final class Lines {
             if (sorted.bands(cuts) < best.bands(cuts)) best = sorted;
         }
         return best;
+    }
+
+    /** How many rows the first thousand messages cross. */
+    private static long span(Trace trace, List<NodeId> rows) {
+        return trace.keptOfKind(Kind.SEND).stream().limit(1_000).mapToLong(e -> Math.abs(rows.indexOf(e.from()) - rows.indexOf(e.to())))
+                .sum();
     }
 
     private static List<NodeId> takingPart(Trace trace) {

@@ -1,6 +1,6 @@
 // The nodes' cards, each with the buttons for its timers and its crash.
 
-const TERM_COLORS = ["gray", "blue", "orange", "violet", "green", "red"];
+const TERM_COLORS = ["gray", "id1", "id2", "id3"];
 
 /** By node, the words on all buttons that it can ever have, so that its card keeps its size. */
 function buttonWords(table) {

@@ -59,7 +59,7 @@ function drawDiagram(table, {events, lost, flying}, width, room) {
 
   function loss({message, row}) {
     const {from, to} = table.messages[message], end = x(from) + (x(to) - x(from)) * 0.45;
-    return shape("g", "red", {}, shape("path", "thread", {d: `M${x(from)} ${y(row)}L${end} ${y(row) + 12}`}),
+    return shape("g", "violet", {}, shape("path", "thread", {d: `M${x(from)} ${y(row)}L${end} ${y(row) + 12}`}),
       shape("text", "words", {x: end, y: y(row) + 16}, "×"));
   }
 
@@ -78,7 +78,7 @@ function drawDiagram(table, {events, lost, flying}, width, room) {
 
   function mark(event) {
     const half = halfOf(event), place = {transform: `translate(${x(event.node)} ${y(event.row)})`};
-    return shape("g", event.isCrash ? "red" : event.color, place, ...!event.note ? [shape("circle", "tip", {r: 4})]
+    return shape("g", event.isCrash ? "violet" : event.color, place, ...!event.note ? [shape("circle", "tip", {r: 4})]
       : [shape("rect", "note", {x: -half, y: -9, width: 2 * half, height: 18, rx: 9}), shape("text", "noted", {y: 4}, noteOf(event))]);
   }
 

@@ -135,7 +135,7 @@ class ChartTest {
         double[] xs = new double[100];
         for (int i = 0; i < 100; i++) xs[i] = i;
         String svg = Chart.of("x").line("a", xs, xs).line("b", xs, sample(100)).svg();
-        assertEquals(2, svg.split("stroke-width=\"2.4\"", -1).length - 1);
+        assertEquals(2, svg.split("stroke-width=\"3.2\"", -1).length - 1);
     }
 
     @Test @DisplayName("gives its data as a table, a column for each series at the same places")

@@ -59,7 +59,7 @@ class ChartWordsTest {
     void band() {
         var chart = Chart.of("x").band("interval", XS, new double[] {0, 1}, new double[] {2, 3}).line("true", XS, XS);
         assertTrue(only(chart, "interval").box().y() > only(chart, "true").box().y() + 290);
-        String tint = "fill=\"#%06x\" fill-opacity=\"0.16\"".formatted(Tokens.rgb("id1"));
+        String tint = "fill=\"#%06x\" fill-opacity=\"0.16\"".formatted(Tokens.rgb("id1-vivid"));
         assertEquals(2, Pattern.compile(tint).matcher(chart.svg()).results().count());
     }
 
