@@ -116,7 +116,7 @@ public final class Sketch extends Copyable<Sketch> implements Shown {
         return with(sketch -> sketch.extras = extras.with(new Extras.Callout(boxOrLabel, "", words, true)));
     }
 
-    /** The same for one of the {@linkplain #follow followed} values or {@link #things} that a box holds, which is framed. */
+    /** The same for one word of what a box {@link #holds}, which is framed. */
     public Sketch violation(String box, String thing, String words) {
         String held = contents.getOrDefault(known(box), "");
         if (!List.of(held.split("[\\s,=]+")).contains(thing)) throw new IllegalArgumentException(box + " does not hold \"" + thing + "\"");

@@ -124,7 +124,7 @@ final class Failover {
                 .label(Have.class, "green", m -> "done | epoch " + m.epoch())
                 .label(Fence.class, "orange", m -> "your log? | epoch " + m.epoch())
                 .label(Fenced.class, "violet", m -> m.end() == 0 ? "it is empty" : "I have A")
-                .label(Promote.class, "red", m -> "take over | epoch " + m.epoch());
+                .label(Promote.class, "orange", m -> "take over | epoch " + m.epoch());
     }
 
     private static Exploration<Node<?>> model(Supplier<Server> server) {

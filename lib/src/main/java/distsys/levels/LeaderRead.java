@@ -167,7 +167,7 @@ final class LeaderRead {
                 .label(Timeout.class, "gray", _ -> "Time out")
                 .label(Beat.class, "violet", m -> "do I lead? | round " + m.round())
                 .label(Ack.class, "green", m -> m.term() == 1 ? "you lead | round " + m.round() : null)
-                .label(Ack.class, "red", m -> "no, term " + m.term() + " | round " + m.round())
+                .label(Ack.class, "gray", m -> "no, term " + m.term() + " | round " + m.round())
                 .label(RequestVote.class, "orange", m -> "vote for me? | term " + m.term())
                 .label(Vote.class, "orange", _ -> "my vote")
                 .label(Append.class, "blue", m -> "store " + m.order() + " | term " + m.term())

@@ -179,9 +179,9 @@ final class Sale {
                 .label(Timeout.class, "gray", _ -> "Time out")
                 .label(Prepare.class, "orange", _ -> "ready?")
                 .label(Vote.class, "blue", m -> m.yes() ? "yes" : null)
-                .label(Vote.class, "red", _ -> "no")
+                .label(Vote.class, "gray", _ -> "no")
                 .label(Decision.class, "green", m -> m.outcome() == Outcome.COMMIT ? "commit" : null)
-                .label(Decision.class, "red", _ -> "abort");
+                .label(Decision.class, "gray", _ -> "abort");
     }
 
     private static Exploration<Node<?>> overdrawn(Supplier<Shop> shop) {
@@ -204,7 +204,7 @@ final class Sale {
         switch (((Party) node).outcome) {
             case null -> card.status("waiting", "gray");
             case COMMIT -> card.status("committed", "green");
-            case ABORT -> card.status("aborted", "red");
+            case ABORT -> card.status("aborted", "gray");
         }
         if (node instanceof Bank bank) {
             String vote = bank.canCommit ? "yes" : "no";

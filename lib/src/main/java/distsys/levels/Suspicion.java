@@ -126,7 +126,7 @@ final class Suspicion {
             switch (member.known.status()) {
                 case ALIVE -> card.status("n1: alive", "green");
                 case SUSPECT -> card.status("n1: suspect", "orange");
-                case DEAD -> card.status("n1: dead", "red");
+                case DEAD -> card.status("n1: dead", "gray");
             }
             card.row("number", member.known.incarnation()).row("got answer", member.heardAnswer ? "yes" : "no");
         }

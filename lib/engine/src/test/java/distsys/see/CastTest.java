@@ -62,6 +62,17 @@ class CastTest {
         assertFalse(SHOP.text().equals(SHOP.icon("A", "disk").text()));
     }
 
+    @Test @DisplayName("the first faults are drawn if there are too many")
+    void manyFaults() {
+        var events = new StringBuilder("0 1 A crash - -\n");
+        for (int i = 1; i <= 240; i++) {
+            events.append("%d %d B %s - -\n".formatted(i, 1 + i, i % 2 == 1 ? "pause" : "resume"));
+        }
+        String svg = of("A B", events.toString()).svg();
+        assertTrue(svg.contains("too many faults"));
+        assertTrue(svg.contains(">crashed<"));
+    }
+
     @Nested @DisplayName("a followed value")
     class Following {
 

@@ -40,6 +40,8 @@ public final class BlocksScene implements Scene {
     public final Casting casting;
 
     private final List<Copies> frames;
+    /** Of an entry that differs. If a leader will overwrite it, it is only undecided; otherwise the copies stay inconsistent. */
+    private final Tone odd;
     private final List<List<List<Piece>>> pieces;
     private final int key, origin, length, pitch, narrowest;
     private final boolean hasDuplicates, hasRemarks;
@@ -51,6 +53,7 @@ public final class BlocksScene implements Scene {
      */
     public BlocksScene(List<Copies> frames, int key, int origin) {
         this.frames = frames;
+        odd = frames.stream().anyMatch(BlocksScene::hasLeader) ? Tone.WAIT : Tone.HARM;
         this.origin = origin;
         pieces = frames.stream().map(Copies::pieces).toList();
         casting = Casting.of(pieces.stream().flatMap(List::stream).flatMap(List::stream).map(piece -> piece.label().strip().split(" ")[0])
@@ -120,7 +123,7 @@ public final class BlocksScene implements Scene {
         int step = Math.ceilDiv(SHEET.width("axis", "" + length) + 4, window.cell());
         for (int i = first; i < window.to(); i += step) canvas.text("axis", window.x(i) + 2, y - 7, "" + (i + origin));
         join(canvas, window, duplicates(frame), y, room);
-        for (int r = 0; r < now.rows().size(); r++, y += pitch) row(canvas, window, now.rows().get(r), pieces.get(frame).get(r), hasLeader(now) ? Tone.WAIT : Tone.HARM, y);
+        for (int r = 0; r < now.rows().size(); r++, y += pitch) row(canvas, window, now.rows().get(r), pieces.get(frame).get(r), y);
         int lines = window.cell() < 150 ? 3 : 1;
         for (Remark remark : now.remarks()) {
             // Of several requests for one position, only the latest has room.
@@ -148,8 +151,7 @@ public final class BlocksScene implements Scene {
         canvas.close();
     }
 
-    /** @param odd the tone of an entry that differs */
-    private void row(Canvas canvas, Window window, Row row, List<Piece> pieces, Tone odd, int y) {
+    private void row(Canvas canvas, Window window, Row row, List<Piece> pieces, int y) {
         boolean isDown = row.status() == Status.CRASHED;
         String role = isDown && !row.isReader() ? "crashed" : row.role().equals(row.name()) ? "" : row.role();
         int icon = role.isEmpty() && SHEET.width("who", row.name()) + 28 <= NAMES ? 25 : 0;
@@ -160,7 +162,7 @@ public final class BlocksScene implements Scene {
         canvas.rectangle("tint", LEFT, y, right - LEFT, HEIGHT, 5);
         for (int x = LEFT + 4; isDown && x + 20 < right; x += 16) canvas.line("hatch", x, y + HEIGHT - 1, x + 16, y + 1);
         for (Piece piece : pieces) {
-            if (!isDown || piece.mark() != Mark.MISSING) piece(canvas, window, piece, isDown && !row.isReader(), odd, y);
+            if (!isDown || piece.mark() != Mark.MISSING) piece(canvas, window, piece, isDown && !row.isReader(), y);
         }
         if (right - end > 56 && (isDown || pieces.isEmpty())) canvas.haloed("key", end + 6, y + 22, isDown ? "crashed" : "nothing");
         if (row.committed() <= window.from()) return;
@@ -170,17 +172,18 @@ public final class BlocksScene implements Scene {
         canvas.close();
     }
 
-    private void piece(Canvas canvas, Window window, Piece piece, boolean isDown, Tone odd, int y) {
+    private void piece(Canvas canvas, Window window, Piece piece, boolean isDown, int y) {
         int x = window.x(piece.from()), width = window.x(piece.to()) - x - 2;
         if (width <= 0) return;
         if (piece.mark() == Mark.DIFFERENT || piece.mark() == Mark.EXTRA) {
-            mismatch(canvas, window, piece, odd, y);
+            mismatch(canvas, window, piece, y);
             return;
         }
         boolean repeats = piece.mark() == Mark.DUPLICATE;
-        String tone = piece.block() == null || isDown ? "rest" : tone(piece.label()).key();
+        String tone = piece.mark() == Mark.MISSING ? "wait" : piece.block() == null || isDown ? "rest" : tone(piece.label()).key();
         canvas.open("t", tone, x, y, Map.of());
-        canvas.rectangle(piece.block() == null ? "hole" : repeats ? "solid" : "tint", 0, 0, width, HEIGHT, 5);
+        canvas.rectangle(piece.mark() == Mark.MISSING ? "lacking" : piece.block() == null ? "hole"
+                : repeats ? "solid" : "tint", 0, 0, width, HEIGHT, 5);
         for (int at = window.cell() - 1; at < width; at += window.cell()) canvas.line("notch", at, HEIGHT - 7, at, HEIGHT - 1);
         String label = piece.label().strip();
         if (SHEET.width("word", label) > width - 2) label = piece.block() == null ? "–" : brief(piece.label());
@@ -193,13 +196,12 @@ public final class BlocksScene implements Scene {
         return casting.phrases(label).stream().map(Casting.Phrase::tone).filter(tone -> tone != Tone.INK).findFirst().orElse(Tone.LEAD);
     }
 
-    /** While there is one, an entry that differs is only undecided, since the leader will overwrite it. */
     private static boolean hasLeader(Copies copies) {
         return copies.rows().stream().anyMatch(row -> row.status() == Status.LEADS);
     }
 
     /** One box per entry if the label fits, so that they can be counted. The sign has its own line: before a label it reads as "not". */
-    private static void mismatch(Canvas canvas, Window window, Piece piece, Tone odd, int y) {
+    private void mismatch(Canvas canvas, Window window, Piece piece, int y) {
         int step = SHEET.width("word", brief(piece.label())) <= window.cell() - 4 ? 1 : piece.to() - piece.from();
         String verdict = piece.mark() == Mark.EXTRA ? "+ extra" : "≠ differs";
         for (int i = piece.from(); i < piece.to(); i += step) {

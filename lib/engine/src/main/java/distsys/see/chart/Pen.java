@@ -73,10 +73,10 @@ record Pen(Color colour, BasicStroke stroke, Marker marker, Marks marks, boolean
             g.draw(new Rectangle2D.Double(left + 0.8, top, Math.max(0, right - left - 1.6), bottom - top));
             return;
         }
-        boolean isPale = (pattern & 1) == 1;
+        boolean isPale = (pattern & 1) == 1 && right - left > 2 && bottom - top > 2;
         if (isPale) g.setColor(faded(0.3));
         g.fill(rounded(left, top, right, bottom));
-        if (isPale && right - left > 2 && bottom - top > 2) {
+        if (isPale) {
             g.setColor(colour);
             g.setStroke(new BasicStroke(2));
             g.draw(rounded(left + 1, top + 1, right - 1, bottom - 1));

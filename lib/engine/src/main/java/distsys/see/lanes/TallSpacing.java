@@ -53,11 +53,11 @@ final class TallSpacing {
             }
         }
         double stretch = 1 + 0.4 * room, before = 0;
-        int y = MARGIN;
+        int y = MARGIN, shortest = Math.min(SHORTEST, ROW * needs.size());
         for (var instant : needs.entrySet()) {
             double at = instant.getKey();
             if (at > 0) {
-                double least = Math.max(2, (at - before) * SHORTEST);
+                double least = Math.max(2, (at - before) * shortest);
                 y += (int) (stretch * Math.max(least, below.getOrDefault(before, 0)));
             }
             for (Need need : instant.getValue()) {

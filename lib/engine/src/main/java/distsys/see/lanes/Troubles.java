@@ -56,12 +56,12 @@ public final class Troubles {
         cuts = Cut.of(trace);
     }
 
-    /** Of each sort, only the first hundred in the picture; a notice says if there are more. */
+    /** Only the first hundred outages and partitions in view; a notice says if there are more. */
     public void addAll() {
         addOutages();
         cuts.forEach(this::addPartition);
         if (Math.max(outages, partitions) > MOST) {
-            chart.notices.add("only the first " + MOST + " faults of each kind are drawn");
+            chart.notices.add("there are too many faults to draw them all");
         }
     }
 
@@ -71,9 +71,11 @@ public final class Troubles {
             boolean begins = e.kind() == Kind.CRASH || e.kind() == Kind.PAUSE;
             boolean ends = e.kind() == Kind.RESTART || e.kind() == Kind.RESUME;
             if (!begins && !ends || !nodes.contains(e.node())) continue;
-            if (since.containsKey(e.node())) addOutage(since.remove(e.node()), at(e));
+            Event begin = since.remove(e.node());
+            if (begin != null) addOutage(begin, at(e));
+            if (begins && isShown(at(e)) && ++outages > MOST) continue;
             if (begins) since.put(e.node(), e);
-            if (isShown(at(e)) && outages <= MOST) addSign(e);
+            if (isShown(at(e)) && (begin != null || outages <= MOST)) addSign(e);
         }
         for (Event begin : since.values()) addOutage(begin, LaneChart.AFTER);
     }
@@ -87,7 +89,7 @@ public final class Troubles {
     }
 
     private void addOutage(Event begin, double end) {
-        if (at(begin) > 1 || end < 0 || ++outages > MOST) return;
+        if (at(begin) > 1 || end < 0) return;
         boolean isCrash = begin.kind() == Kind.CRASH;
         String why = Halt.is(begin) ? Words.inside(begin)
                 : begin.payload().isEmpty() ? "" : ": " + Words.brief(begin.payload());

@@ -45,7 +45,8 @@ public final class Board {
 
     /** A document of its own, which follows the browser's theme as the site's pictures do. */
     public static String page(JsonNode level) {
-        return Page.document(level.get("title").asText(), "main { max-width: 1010px; margin: auto; }\n", html(level));
+        return Page.document(level.get("title").asText(),
+                ":root { color-scheme: light dark; }\nmain { max-width: 1010px; margin: auto; }\n", html(level));
     }
 
     private static String cards(JsonNode table) {

@@ -24,6 +24,9 @@ import java.util.function.Function;
  */
 public final class TableJson<N extends Node<?>> {
 
+    /** For messages without a label. Red would mean a violation, and violet a fault. */
+    private static final List<String> NEUTRAL = List.of("blue", "orange", "green", "gray");
+
     /** How messages or timers of one type read. A bar in the words sets off the small print. */
     public record Wording(Class<?> type, String color, Function<Object, String> words) {}
 
@@ -108,7 +111,7 @@ public final class TableJson<N extends Node<?>> {
             return target.put("words", parts[0]).put("detail", parts.length > 1 ? parts[1] : "")
                     .put("color", NodeCard.checked(wording.color()));
         }
-        return target.put("words", plain).put("detail", "").put("color", NodeCard.COLORS.get(types.indexOf(type) % NodeCard.COLORS.size()));
+        return target.put("words", plain).put("detail", "").put("color", NEUTRAL.get(types.indexOf(type) % NEUTRAL.size()));
     }
 
     private ObjectNode cardOf(String name, int state) {

@@ -44,8 +44,10 @@ public final class OperationLanes {
         for (int lane = 0; lane < lanes.size(); lane++) {
             for (Bar bar : lanes.get(lane).bars()) {
                 add(bar, lane);
-                boolean isLatest = blamed == null || at(bar.from()) >= blamed.at();
-                if (bar.blamed() && isLatest) blamed = new Place(at(bar.from()), lane);
+                // It is the response that is wrong.
+                double end = Math.min(1, at(bar.to()));
+                boolean isLatest = blamed == null || end >= blamed.at();
+                if (bar.blamed() && isLatest) blamed = new Place(end, lane);
                 if (!points.containsKey(bar)) continue;
                 var point = new Place((double) points.get(bar) / length, lane);
                 chart.signs.add(new LaneChart.Sign(point, LaneChart.Shape.POINT));

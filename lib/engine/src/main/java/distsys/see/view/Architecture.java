@@ -38,8 +38,11 @@ final class Architecture {
         request = story.isEmpty() ? new Request(run) : new Request(run, story);
         alarm = story.isEmpty() ? request.alarm() : "";
         Map<NodeId, Face> all = run.facesAfter(request.last);
-        Stream.concat(request.involved().stream(), all.size() <= Request.MOST_NODES || request.involved().isEmpty() ? all.keySet().stream()
-                : Stream.empty()).distinct().limit(Request.MOST_NODES).sorted().forEach(node -> faces.put(node, all.get(node)));
+        // A failure is shown in a narrow panel, where a client that has no part in it would take a whole row.
+        Stream<NodeId> others = all.keySet().stream().filter(node -> request.involved().isEmpty()
+                || all.size() <= Request.MOST_NODES && (story.isEmpty() || !run.members.isClient(node)));
+        Stream.concat(request.involved().stream(), others).distinct().limit(Request.MOST_NODES).sorted()
+                .forEach(node -> faces.put(node, all.get(node)));
         sentences = story.isEmpty() ? request.numbers.stream().map(request::sentence).toList() : List.of();
     }
 
@@ -73,7 +76,7 @@ final class Architecture {
         ArchitectureFigure figure = figures.computeIfAbsent(width, _ -> new ArchitectureFigure(run, request, faces, width));
         int y = figure.draw(canvas, top + 8) + 20;
         boolean isWide = figure.boxes.isWide;
-        if (!sentences.isEmpty()) y = isWide && sentences.size() <= MOST_COLUMNS ? columns(canvas, width, y) : list(canvas, width, y);
+        if (!sentences.isEmpty()) y = isWide && fitColumns(width) ? columns(canvas, width, y) : list(canvas, width, y);
         if (!alarm.isEmpty()) y = lines(canvas, request.last == run.violation() ? "alarm" : "word", alarm, Canvas.MARGIN, y, width - 6) + 6;
         if (!isWide) y = cards(canvas, width, y + 4);
         return smallPrint().isEmpty() ? y : lines(canvas, "axis", smallPrint(), Canvas.MARGIN, y, width - 6) + 2;
@@ -83,6 +86,12 @@ final class Architecture {
         Request.Number number = request.numbers.get(index);
         Tone tone = number.isFault() ? ArchitectureFigure.tone(run, number.step) : Arrows.ofLine(run, number.flights.getFirst());
         Arrows.number(canvas, index + 1, tone, x, y);
+    }
+
+    /** Long sentences are easier to read in a list. */
+    private boolean fitColumns(int width) {
+        return sentences.size() <= MOST_COLUMNS
+                && sentences.stream().allMatch(sentence -> SHEET.width("key", sentence) <= 3 * (width / sentences.size() - 16));
     }
 
     /** Like the player's track, with a sentence below each number. */

@@ -21,12 +21,13 @@ import java.util.Map;
 final class Arrows {
 
     static final int RADIUS = 11;
-    private static final int LONGEST_LABEL = 190, HEIGHT = 28;
+    private static final int LONGEST_LABEL = 190, HEIGHT = 28, MOST_NARROW_LABELS = 3;
     private static final List<Double> PLACES = List.of(0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.19, 0.81, 0.12, 0.88);
 
     /** A number with its label, which is after it or before it. */
     private record Tag(Box box, String label, boolean isNumberLast) {}
 
+    private final boolean hasLabels;
     private final Playback run;
     private final Request request;
     private final Map<Flight, Wire> ways = new LinkedHashMap<>();
@@ -37,6 +38,7 @@ final class Arrows {
     Arrows(Playback run, Request request, Boxes boxes, Labels labels) {
         this.run = run;
         this.request = request;
+        hasLabels = boxes.isWide || boxes.ways.size() <= MOST_NARROW_LABELS;
         boxes.ways.forEach((flight, whole) -> {
             Wire way = isLost(flight) ? whole.upTo(flight.loss == Loss.DOWN ? 0.93 : 0.82) : whole;
             ways.put(flight, way);
@@ -116,8 +118,8 @@ final class Arrows {
 
     /** The longest label that covers no other arrow; then one that covers at most one; then the number alone. */
     private Tag place(Flight flight, double best, Labels labels) {
-        String words = label(flight), late = words + " (overtaken)";
-        boolean saysLate = request.overtaker(flight) != null && SHEET.width("key", late) <= LONGEST_LABEL;
+        String words = hasLabels ? label(flight) : "", late = words + " (overtaken)";
+        boolean saysLate = hasLabels && request.overtaker(flight) != null && SHEET.width("key", late) <= LONGEST_LABEL;
         for (String label : List.of(saysLate ? late : SHEET.fit("key", words, LONGEST_LABEL), SHEET.fit("key", words, 84), "")) {
             List<Tag> free = candidates(ways.get(flight), best, label).stream().filter(tag -> labels.free(tag.box())).toList();
             for (int allowed = 0; allowed <= (label.isEmpty() ? ways.size() : 1); allowed++) {

@@ -188,7 +188,7 @@ final class Boxes {
                 seats.put(node, new Seat(x, y, Math.max(8, radius), card, new Box(x - card.width / 2, top, card.width, card.height)));
                 bottom = Math.max(bottom, Math.max(y + radius, top + card.height));
             }
-            y = bottom + 120 + SMALL_RADIUS;
+            y = bottom + 104 + SMALL_RADIUS;
         }
     }
 
@@ -223,7 +223,8 @@ final class Boxes {
             Seat far = seats.get(other(end, node));
             return isWide ? far.y() : far.x();
         })).toList();
-        int pitch = Math.min(isWide ? LABELS_APART + 3 : NUMBERS_APART, seats.get(node).radius() * 17 / 10 / Math.max(1, ends.size() - 1));
+        int span = seats.get(node).radius() * (isWide || !isUpright(side) ? 17 : 30) / 10;
+        int pitch = Math.min(isWide ? LABELS_APART + 3 : NUMBERS_APART, span / Math.max(1, ends.size() - 1));
         return (2 * ends.indexOf(arrow) + 1 - ends.size()) * pitch / 2;
     }
 
@@ -232,7 +233,7 @@ final class Boxes {
         Side side = side(node, other(arrow, node));
         Seat seat = seats.get(node);
         int offset = offset(arrow, node), sign = side == Side.FORTH || side == Side.AFTER ? 1 : -1, rim = seat.radius() + 7;
-        int out = sign * (int) Math.sqrt(rim * rim - Math.min(rim * rim, offset * offset));
+        int out = sign * (int) Math.sqrt(rim * rim - Math.min(rim * rim * 3 / 4, offset * offset));
         if (!isUpright(side)) return new Point(seat.x() + out, seat.y() + offset);
         Box words = seat.words();
         if (sign > 0 && words.y() >= seat.y() + seat.radius()) return new Point(seat.x() + offset, words.y() + words.height() + 5);
@@ -250,10 +251,10 @@ final class Boxes {
         int lacking = wanted - (offset(arrow, a) + offset(arrow, b) - centre) / 2, bulge = lacking * wanted > 0 ? lacking : 0;
         int outwards = side != side(b, a) ? 0 : (side == Side.FORTH ? 1 : -1) * (90 + Math.abs(wanted) * 2);
         // Toward a node that talks to others too, they close ranks early and run straight.
-        boolean fansOut = isWide && isShared(arrow, a), fansIn = isWide && isShared(arrow, b);
+        boolean fansOut = isShared(arrow, a), fansIn = isShared(arrow, b);
         int own = offset(arrow, fansOut ? b : a), wide = Math.abs(wanted) > Math.abs(own) ? 2 * (wanted - own) + wanted / 4 : 0;
         Point from = port(arrow, a), to = port(arrow, b);
-        int third = isUpright(side) || outwards != 0 ? 0 : (to.y() - from.y()) * 9 / 20;
+        int third = outwards != 0 ? 0 : (isUpright(side) ? to.x() - from.x() : to.y() - from.y()) * 9 / 20;
         int first = fansOut ? third + (fansIn ? bulge : wide / 3) : fansIn ? wide + third / 2 : bulge * 4 / 3;
         int second = fansIn ? -third + (fansOut ? bulge : wide / 3) : fansOut ? wide - third / 2 : bulge * 4 / 3;
         List<Seat> others = seats.keySet().stream().filter(node -> !node.equals(a) && !node.equals(b)).map(seats::get).toList();

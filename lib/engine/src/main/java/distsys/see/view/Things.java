@@ -38,7 +38,8 @@ record Things(String words, String label, List<Block> blocks, int width, Align a
         if (held.isEmpty() || isSentence) return null;
         Casting casting = members.casting;
         var blocks = new ArrayList<Block>();
-        for (String thing : Stream.concat(aligned.stream(), held.stream()).distinct().toList()) {
+        List<String> columns = Stream.concat(aligned.stream(), held.stream()).distinct().toList();
+        for (String thing : aligned.isEmpty() ? held : columns) {
             Icon icon = casting.thing(thing);
             int needed = Math.max(28, SHEET.width("word", thing) + (icon == null ? 14 : 40));
             blocks.add(new Block(held.contains(thing) ? thing : "", casting.toneIn(thing, Tone.REST),

@@ -263,7 +263,7 @@ public final class View {
     /** A document that needs nothing else. */
     public String page() {
         if (opensWithCode) return CodePane.page(title(), html());
-        return Page.document(title(), "body{margin:16px}main{max-width:1010px;margin:auto}\n", html());
+        return Page.document(title(), ":root{color-scheme:light dark}body{margin:16px}main{max-width:1010px;margin:auto}\n", html());
     }
 
     /** The diagram alone, as HTML. */

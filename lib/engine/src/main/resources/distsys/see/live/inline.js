@@ -35,7 +35,11 @@ function inlineStill(sizes) {
   sizes.append(host, Object.assign(document.createElement("style"), {textContent:
     "@media screen{.ds-inlined>img{opacity:0}}@media print{.ds-inlined>div{display:none}}"}));
   // If the drawing cannot be fetched, the image simply stays.
-  const observer = new ResizeObserver(() => follow().catch(() => host.remove()));
+  const observer = new ResizeObserver(() => follow().catch(() => {
+    observer.disconnect();
+    host.remove();
+    sizes.classList.remove("ds-inlined");
+  }));
   observer.observe(image);
   observer.observe(sizes);
 }
