@@ -131,12 +131,14 @@ System.out.println("We measured %,d likes per 1,000 clicks. "
 sketch("One remote call: only arrows 2 and 5 cross the network", "application", "stub", "dispatcher", "handler")
         .subtitle("likes.add(\"cat\"), layer by layer")
         .role("application stub", "on the client").role("dispatcher handler", "on the server")
+        .icon("application stub", "laptop")
         .arrow("application", "stub", "add(cat)", "The application calls the stub. This is an ordinary local call.")
         .arrow("stub", "dispatcher", "request", "The stub marshals the procedure's name and argument, sends them, and waits.")
         .arrow("dispatcher", "handler", "add(cat)", "The dispatcher unmarshals the request and calls the handler that it names.")
         .arrow("handler", "dispatcher", "returns 1", "The handler does the work and returns the number of likes.")
         .arrow("dispatcher", "stub", "response", "The dispatcher marshals the result and sends it back.")
         .arrow("stub", "application", "returns 1", "The stub unmarshals the result and returns it, as if it had done the work itself.")
+        .data("request", "response")
 
 // %% [markdown]
 // ### The stub and the dispatcher

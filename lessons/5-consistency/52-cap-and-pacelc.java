@@ -32,6 +32,7 @@ sketch("Asia receives the same messages in both runs, so it gives the same answe
         .arrow("Europe2", "Ann2", "ok", "Europe must acknowledge the write anyway.")
         .arrow("Bob2", "Asia2", "read x", "Bob reads x, exactly as in run 1.")
         .arrow("Asia2", "Bob2", "empty", "Asia answers exactly as in run 1.")
+        .partition("Ann1 Ann2 Europe1 Europe2", "Asia1 Asia2 Bob1 Bob2").violation("Bob2", "Ann's write is missing")
 
 // %% [markdown]
 // Ann uses a server in Europe, Bob uses one in Asia, and a partition separates the two. Each row of the picture is a separate run. In run

@@ -3,12 +3,20 @@ package distsys.see;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import distsys.Depth;
+import distsys.see.canvas.Sheet;
+import distsys.see.view.Description;
+import distsys.see.view.Evidence;
+import distsys.see.view.Extras;
+import distsys.see.view.View;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +55,12 @@ class LanesPropertiesTest {
             return new Case(trace, chosen.getFirst(), TroubledRun.sentence(random.nextInt(100)),
                     chosen.subList(1, chosen.size()),
                     List.of("book", "lamp").subList(0, random.nextInt(3)).toArray(String[]::new));
+        }
+
+        View view() {
+            var mark = new Description.Mark(e -> e.seq() == wrong, words, true);
+            return new View(trace, Description.NONE.headed("A run", null, List.of(mark)),
+                    Extras.NONE.following(values));
         }
 
         SpaceTime diagram() {
@@ -100,6 +114,31 @@ class LanesPropertiesTest {
         }
         StateTimeline timeline = seed % 3 == 0 ? marked : marked.messages(Event::type);
         assertReadable(width -> Stills.of(timeline, width), run.words());
+    }
+
+    @ParameterizedTest(name = "seed {0}") @MethodSource("seeds") @DisplayName("a failing run")
+    void failure(int seed) throws Exception {
+        Case run = Case.of(seed);
+        Map<Long, String> causes = run.marks().stream().distinct()
+                .collect(Collectors.toMap(seq -> seq, seq -> "This is cause " + seq + "."));
+        View view = run.view().explaining(
+                new Evidence("Answer", Set.of(), run.words(), true, causes, null, List.of()));
+        List<String> numbers = view.storyText().lines().filter(line -> line.matches("\\d+\\. .*"))
+                .map(line -> line.substring(0, line.indexOf('.'))).toList();
+        for (Measured picture : Stills.of(view, Sheet.LANES)) {
+            assertEquals(List.of(), picture.illegible());
+            assertEquals(List.of(run.words()), picture.labels("callout harm"));
+            assertEquals(numbers, picture.words("initial"));
+        }
+    }
+
+    @ParameterizedTest(name = "seed {0}") @MethodSource("seeds") @DisplayName("a cluster view")
+    void view(int seed) throws Exception {
+        for (Measured picture : Stills.of(Case.of(seed).view(), Sheet.VIEW)) {
+            assertEquals(List.of(), picture.illegible().stream()
+                    .filter(fault -> fault.matches(".*(overlaps|cut off|smaller).*")).toList());
+            assertEquals(1, picture.labels("callout harm").size());
+        }
     }
 
     @ParameterizedTest(name = "seed {0}") @MethodSource("seeds") @DisplayName("a history")

@@ -20,7 +20,6 @@ import org.w3c.dom.Node;
  */
 final class Measured {
 
-    private static final Sheet SHEET = Sheet.LANES;
     private static final Pattern STEP = Pattern.compile("([A-Za-z])([^A-Za-z]*)");
     /** The groups whose words have a shape of their own behind them. */
     private static final List<String> FRAMED = List.of("callout", "speech", "words");
@@ -48,8 +47,14 @@ final class Measured {
     private final List<Frame> frames = new ArrayList<>();
     private final List<Line2D> lanes = new ArrayList<>();
     private final Rectangle2D view;
+    private final Sheet sheet;
 
     Measured(String svg) throws Exception {
+        this(svg, Sheet.LANES);
+    }
+
+    Measured(String svg, Sheet sheet) throws Exception {
+        this.sheet = sheet;
         Element root = SpaceTimeTest.parse(svg).getDocumentElement();
         double[] box = numbers(root.getAttribute("viewBox"));
         view = new Rectangle2D.Double(box[0], box[1], box[2], box[3]);
@@ -80,8 +85,8 @@ final class Measured {
 
     private void text(Element e, Element group, double x, double base) {
         String look = type(e), words = e.getTextContent();
-        double width = SHEET.width(look, words), size = SHEET.size(look);
-        double left = SHEET.of("", look).containsKey("text-anchor") ? x - width / 2 : x;
+        double width = sheet.width(look, words), size = sheet.size(look);
+        double left = sheet.of("", look).containsKey("text-anchor") ? x - width / 2 : x;
         var box = new Rectangle2D.Double(left, base - 0.72 * size, width, 0.85 * size);
         if (!words.isEmpty()) texts.add(new Text(look, words, box, group));
     }
@@ -140,6 +145,7 @@ final class Measured {
                 case 'M' -> path.moveTo(d[0], d[1]);
                 case 'L' -> path.lineTo(d[0], d[1]);
                 case 'Q' -> path.quadTo(d[0], d[1], d[2], d[3]);
+                case 'C' -> path.curveTo(d[0], d[1], d[2], d[3], d[4], d[5]);
                 case 'Z' -> path.closePath();
                 default -> throw new IllegalArgumentException("cannot measure " + data);
             }
@@ -241,7 +247,7 @@ final class Measured {
     private List<String> faults(Text text, List<Text> earlier) {
         var faults = new ArrayList<String>();
         Rectangle2D box = text.box();
-        if (SHEET.size(text.look()) < 12) faults.add("is smaller than 12 px");
+        if (sheet.size(text.look()) < 12) faults.add("is smaller than 12 px");
         if (!view.contains(box)) faults.add("is cut off");
         for (Text other : earlier) {
             // The phrases of a title meet, and their widths are rounded up.

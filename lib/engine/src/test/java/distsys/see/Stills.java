@@ -5,6 +5,8 @@ import distsys.see.canvas.SvgCanvas;
 import distsys.see.html.Sizes;
 import distsys.see.lanes.LanePicture;
 import distsys.see.scene.Scene;
+import distsys.see.view.View;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Draws lanes at any width. A page has only the widths that fit into its output. */
@@ -33,6 +35,15 @@ final class Stills {
         var canvas = new SvgCanvas(Sheet.LANES);
         int bottom = picture.draw(canvas, PADDING);
         return new Measured(canvas.document(Sizes.LEFT, picture.width(), bottom, "", ""));
+    }
+
+    /** The widths that fit into its output. */
+    static List<Measured> of(View view, Sheet sheet) throws Exception {
+        var all = new ArrayList<Measured>();
+        for (String svg : DecodedHtml.of(view.still()).stills().split("(?=<svg )")) {
+            all.add(new Measured(svg, sheet));
+        }
+        return all;
     }
 
     /** The key frame. */

@@ -23,7 +23,7 @@ final class TermsPicture {
         if (end == null) return null;
         StateTimeline picture = StateTimeline.of(trace, List.of())
                 .title("Each server's role and term").subtitle("messages are left out")
-                .states("{role} {currentTerm}").tone("wait", "CANDIDATE").tone("work", "LEADER")
+                .states("{role}, term {currentTerm}").tone("down", "FOLLOWER")
                 .between(Duration.ofNanos(Math.max(0, end.time() - BEFORE)), Duration.ofNanos(end.time() + AFTER))
                 .violation(failure.event(), failure.label());
         return picture.text().startsWith("timeline:") ? picture : null;

@@ -3,6 +3,8 @@ package distsys.see.beliefs;
 import distsys.model.NodeId;
 import distsys.see.beliefs.Opinions.Change;
 import distsys.see.beliefs.Opinions.Status;
+import distsys.see.cast.Casting;
+import distsys.see.cast.Heading;
 import distsys.see.text.Cut;
 import distsys.see.text.Hash;
 import distsys.see.text.Words;
@@ -183,6 +185,10 @@ public final class BeliefsContent {
         String some = shown.size() == size() ? "" : "shown: the " + shown.size() + " of " + size()
                 + " members involved in the most changes of belief";
         return subtitle + (subtitle.isEmpty() || some.isEmpty() ? "" : " · ") + some;
+    }
+
+    Heading heading() {
+        return Heading.of(title(), subtitle(), Words.settings(trace), Casting.NONE);
     }
 
     String description() {

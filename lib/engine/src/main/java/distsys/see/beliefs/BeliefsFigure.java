@@ -4,10 +4,14 @@ import distsys.model.NodeId;
 import distsys.see.beliefs.BeliefsContent.Step;
 import distsys.see.beliefs.Opinions.Status;
 import distsys.see.canvas.Canvas;
+import distsys.see.canvas.Icon;
 import distsys.see.canvas.Labels;
 import distsys.see.canvas.Legend;
 import distsys.see.canvas.Sheet;
 import distsys.see.canvas.SvgCanvas;
+import distsys.see.canvas.Tone;
+import distsys.see.cast.Cast;
+import distsys.see.cast.Casting;
 import distsys.see.html.Panes;
 import distsys.see.text.Cut;
 import distsys.see.text.Down;
@@ -27,7 +31,7 @@ import java.util.Set;
 public final class BeliefsFigure {
 
     static final int MARGIN = Panes.MARGIN, RIGHT = Panes.RIGHT;
-    private static final int GAP = 5, NAME = 90, TOP = 4, BELOW = 34;
+    private static final int GAP = 5, NAME = 90, TOP = 4, BELOW = 34, MOST_BODIES = 12;
     /** What begins in the last 3% of the time is given so much room after it, or it would have no width. */
     private static final int TAIL = 60;
     /** How a row is filled, from below. */
@@ -49,7 +53,7 @@ public final class BeliefsFigure {
         left = MARGIN + names(members) + 12;
         long late = of.to() - (of.to() - of.from()) * 3 / 100;
         right = of.steps().stream().anyMatch(s -> s.event().time() >= late) ? RIGHT - TAIL : RIGHT;
-        top = start + (of.trace().keptOfKind(Kind.CUT).isEmpty() ? 8 : 24);
+        top = start + (of.trace().keptOfKind(Kind.CUT).isEmpty() ? 8 : 40);
         bottom = top + n * (high + GAP);
     }
 
@@ -57,7 +61,14 @@ public final class BeliefsFigure {
     static int names(List<NodeId> members) {
         int widest = 0;
         for (NodeId m : members) widest = Math.max(widest, Sheet.BELIEFS.width("who", name(m)));
-        return widest;
+        return widest + (members.size() <= MOST_BODIES ? Panes.ICON : 0);
+    }
+
+    /** Draws the name of a row, after the member's body if the rows are high enough. */
+    static void head(Canvas canvas, List<NodeId> members, NodeId member, int middle) {
+        boolean hasBody = members.size() <= MOST_BODIES;
+        if (hasBody) Panes.body(canvas, Casting.NONE.body(member.name()), middle);
+        canvas.text("who", MARGIN + (hasBody ? Panes.ICON : 0), middle + 5, name(member));
     }
 
     static String name(NodeId member) {
@@ -69,11 +80,9 @@ public final class BeliefsFigure {
         int y = TOP;
         if (framed) {
             // The card lies behind all else, and its height is known only in the end: the first of two passes only measures.
-            int height = new BeliefsFigure(new SvgCanvas(Sheet.BELIEFS), of, 60).all();
-            canvas.rectangle("card", 1, 1, Canvas.WIDTH - 2, height - 2, 10);
-            canvas.text("title", MARGIN, 32, Sheet.BELIEFS.fit("title", of.title(), RIGHT - MARGIN));
-            canvas.text("sub", MARGIN, 52, Sheet.BELIEFS.fit("sub", of.subtitle(), RIGHT - MARGIN));
-            y = 60;
+            y = of.heading().height(Sheet.BELIEFS);
+            int height = new BeliefsFigure(new SvgCanvas(Sheet.BELIEFS), of, y).all();
+            of.heading().draw(canvas, height);
         }
         return new BeliefsFigure(canvas, of, y).all();
     }
@@ -86,7 +95,7 @@ public final class BeliefsFigure {
     private int all() {
         Panes.open(canvas, "the run", new Labels.Box(left - 7, 0, RIGHT - left + 9, bottom + BELOW - 6), 0.3);
         canvas.open("names", "", 0, 0, Map.of());
-        for (NodeId m : members) canvas.text("who", MARGIN, y(m) + high / 2 + 5, name(m));
+        for (NodeId m : members) head(canvas, members, m, y(m) + high / 2);
         canvas.close();
         for (NodeId m : members) member(m);
         cuts();
@@ -125,6 +134,10 @@ public final class BeliefsFigure {
             if (d.to() < of.from() || d.from() > of.to()) continue;
             int end = standing.isDownAtEnd(of.trace().end()) && d.to() >= of.to() || d.to() > of.to() ? RIGHT : x(d.to());
             canvas.line(used(d.paused() ? "paused" : "down"), x(d.from()), y + high + 2, Math.max(x(d.from()) + 3, end), y + high + 2);
+            if (d.from() < of.from() || members.size() > MOST_BODIES) continue;
+            Panes.unsqueezed(canvas, 0);
+            Cast.badge(canvas, Tone.FAULT, d.paused() ? Icon.PAUSE : Icon.CRASH, "", x(d.from()), y + high - 7, 10);
+            canvas.close();
         }
     }
 
@@ -187,12 +200,12 @@ public final class BeliefsFigure {
             long end = c.heal() == null ? of.to() : c.heal().time();
             if (end <= of.from() || c.cut().time() >= of.to()) continue;
             int x1 = x(c.cut().time()), x2 = Math.max(x1 + 3, x(end));
-            canvas.rectangle("band", x1, top - 22, x2 - x1, 16, 0);
+            Cast.tear(canvas, x1, x2, top - 13, false);
             canvas.line("cut", x1, top - 22, x1, bottom);
             if (c.heal() != null) canvas.line("cut", x2, top - 22, x2, bottom);
-            String name = "cut: " + Words.sides(c.cut().payload());
-            if (Sheet.BELIEFS.width("cutname", name) > x2 - x1 - 8) name = "cut";
-            if (Sheet.BELIEFS.width("cutname", name) <= x2 - x1 - 8) canvas.text("cutname", x1 + 5, top - 10, name);
+            String name = Words.partition(c.cut().payload());
+            if (Sheet.BELIEFS.width("cutname", name) > x2 - x1 - 8) name = "partition";
+            if (Sheet.BELIEFS.width("cutname", name) <= x2 - x1 - 8) canvas.text("cutname", x1 + 5, top - 26, name);
         }
     }
 

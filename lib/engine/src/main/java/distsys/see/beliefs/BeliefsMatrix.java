@@ -75,7 +75,7 @@ final class BeliefsMatrix {
         var body = new Labels.Box(left - 7, top + SAID, right() - left + 9, HEAD - SAID + members.size() * high + 2);
         Panes.open(canvas, "what each member believes", body, (widest + 6.0) / wide);
         canvas.open("names", "", 0, 0, Map.of());
-        for (NodeId m : members) canvas.text("who", BeliefsFigure.MARGIN, y(m, top) + high / 2 + 5, BeliefsFigure.name(m));
+        for (NodeId m : members) BeliefsFigure.head(canvas, members, m, y(m, top) + high / 2);
         canvas.close();
         for (NodeId m : members) {
             canvas.text(look, x(m) + wide / 2, top + HEAD - 6, Sheet.BELIEFS.fit(look, m.name(), wide - 2));

@@ -1,13 +1,17 @@
 package distsys.see.beliefs;
 
+import distsys.see.canvas.Icon;
 import distsys.see.canvas.Sheet;
 import distsys.see.canvas.SvgCanvas;
 import distsys.see.html.HtmlCard;
 import distsys.see.html.Panes;
 import distsys.see.html.Scripts;
 import distsys.see.text.Hash;
+import distsys.see.text.Json;
+import distsys.trace.Event;
 import distsys.trace.Packed;
 import distsys.trace.Plural;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Beliefs as HTML: a picture that can be stepped through like a story, and each member’s standing as a table. */
@@ -40,8 +44,24 @@ public final class BeliefsPage {
         String id = "db" + Hash.of(of.text());
         List<String> steps = of.steps().stream().map(s -> rumour.step(s.event(), s.changes())).toList();
         String word = Packed.word("dsr1:", new BeliefsMatrix(of).all(BeliefsFigure.matrix(of)));
-        String script = Scripts.beliefs(id, word, Integer.toString(of.chosen()));
-        String below = steps.isEmpty() ? "" : HtmlCard.steps(steps) + table + script;
-        return Panes.card("ds-beliefs " + id, of.title(), of.subtitle(), of.description(), canvas, height, below);
+        String script = Scripts.beliefs(id, word, Json.of(List.of(of.chosen(), moments(of))));
+        return Panes.card("ds-beliefs " + id, of.heading(), of.description(), canvas, height,
+                steps.isEmpty() ? "" : HtmlCard.steps(steps) + table, steps.isEmpty() ? "" : script);
+    }
+
+    /** The faults, each as its step, its words and its icon. */
+    private static List<List<?>> moments(BeliefsContent of) {
+        var moments = new ArrayList<List<?>>();
+        for (int k = 0; k < of.steps().size(); k++) {
+            Event e = of.steps().get(k).event();
+            switch (e.kind()) {
+                case CRASH -> moments.add(List.of(k, e.node() + " crashes", Icon.CRASH.key()));
+                case PAUSE -> moments.add(List.of(k, e.node() + " pauses", Icon.PAUSE.key()));
+                case CUT -> moments.add(List.of(k, "partition", Icon.PARTITION.key()));
+                case HEAL -> moments.add(List.of(k, "heals", Icon.HEAL.key()));
+                default -> { }
+            }
+        }
+        return moments;
     }
 }

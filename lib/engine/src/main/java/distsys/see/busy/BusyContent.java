@@ -2,6 +2,8 @@ package distsys.see.busy;
 
 import distsys.model.NodeId;
 import distsys.run.Use;
+import distsys.see.cast.Casting;
+import distsys.see.cast.Heading;
 import distsys.see.text.Down;
 import distsys.see.text.Hash;
 import distsys.see.text.Words;
@@ -109,6 +111,10 @@ public final class BusyContent {
 
     private static String whose(Load load) {
         return load.what() + " of " + load.node().name();
+    }
+
+    Heading heading() {
+        return Heading.of(title(), subtitle(), Words.plan(trace), Casting.NONE);
     }
 
     String subtitle() {

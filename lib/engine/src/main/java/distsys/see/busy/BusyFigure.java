@@ -2,10 +2,12 @@ package distsys.see.busy;
 
 import distsys.run.Use;
 import distsys.see.canvas.Canvas;
+import distsys.see.canvas.Icon;
 import distsys.see.canvas.Labels;
 import distsys.see.canvas.Legend;
 import distsys.see.canvas.Sheet;
 import distsys.see.canvas.SvgCanvas;
+import distsys.see.cast.Casting;
 import distsys.see.html.Panes;
 import distsys.see.text.Down;
 import distsys.see.text.Scale;
@@ -33,7 +35,7 @@ public final class BusyFigure {
     /** The kinds of work in the order in which they begin, each with a look of its own; those beyond the last look share it. */
     private final List<String> kinds;
     private final boolean oneByOne, hasParts, hasWaits;
-    private final int row, lane, gap, left, right, mostWaiting, column;
+    private final int row, lane, gap, icon, left, right, mostWaiting, column;
     private final String name;
 
     private BusyFigure(Canvas canvas, BusyContent of) {
@@ -48,10 +50,11 @@ public final class BusyFigure {
         lane = Math.max(8, row * 3 / 4);
         gap = Math.max(5, row / 2);
         name = row >= 18 ? "who" : "small";
+        icon = row >= 18 ? Panes.ICON : 0;
         hasParts = loads.stream().anyMatch(l -> !l.what().equals("processor"));
         int widest = 0;
         for (Load l : loads) widest = Math.max(widest, sheet.width(name, name(l)) + (hasParts ? 8 + sheet.width("part", l.what()) : 0));
-        left = MARGIN + widest + 14;
+        left = MARGIN + icon + widest + 14;
         hasWaits = loads.stream().anyMatch(l -> l.longestWait() > 0);
         right = RIGHT - BUSY - (hasWaits ? WAIT : 0);
         mostWaiting = loads.stream().mapToInt(Load::mostWaiting).max().orElse(0);
@@ -63,11 +66,9 @@ public final class BusyFigure {
     public static int draw(Canvas canvas, BusyContent of, boolean framed) {
         if (!framed) return new BusyFigure(canvas, of).all(4);
         // The card lies behind all else, and its height is known only in the end: the first of two passes only measures.
-        int height = new BusyFigure(new SvgCanvas(canvas.sheet()), of).all(72) + 12;
-        canvas.rectangle("card", 1, 1, Canvas.WIDTH - 2, height - 2, 10);
-        canvas.text("title", MARGIN, 38, canvas.sheet().fit("title", of.title(), RIGHT - MARGIN));
-        canvas.text("sub", MARGIN, 60, canvas.sheet().fit("sub", of.subtitle(), RIGHT - MARGIN));
-        new BusyFigure(canvas, of).all(72);
+        int top = of.heading().height(canvas.sheet()), height = new BusyFigure(new SvgCanvas(canvas.sheet()), of).all(top) + 12;
+        of.heading().draw(canvas, height);
+        new BusyFigure(canvas, of).all(top);
         return height;
     }
 
@@ -116,8 +117,9 @@ public final class BusyFigure {
     }
 
     private void names(Load l, int y) {
-        canvas.text(name, MARGIN, middle(l, y) + 5, name(l));
-        if (hasParts) canvas.text("part", MARGIN + sheet.width(name, name(l)) + 8, middle(l, y) + 5, l.what());
+        if (icon > 0) Panes.body(canvas, l.what().equals("disk") ? Icon.DISK : Casting.NONE.body(l.node().name()), middle(l, y));
+        canvas.text(name, MARGIN + icon, middle(l, y) + 5, name(l));
+        if (hasParts) canvas.text("part", MARGIN + icon + sheet.width(name, name(l)) + 8, middle(l, y) + 5, l.what());
     }
 
     private void numbers(Load l, int y) {

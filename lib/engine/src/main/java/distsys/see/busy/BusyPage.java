@@ -7,7 +7,7 @@ import distsys.see.html.Scripts;
 import distsys.see.text.Hash;
 import distsys.see.text.Markup;
 
-/** A picture of work as HTML, with the same in words below it. */
+/** A picture of work as HTML, with the same in words behind Inspect. */
 public final class BusyPage {
 
     private BusyPage() {}
@@ -15,10 +15,9 @@ public final class BusyPage {
     public static String html(BusyContent of) {
         var canvas = new SvgCanvas(Sheet.BUSY);
         int height = BusyFigure.draw(canvas, of, false);
-        var words = new StringBuilder("<details style=\"margin-top:8px\"><summary style=\"cursor:pointer\">In words</summary><ul>");
+        var words = new StringBuilder("<ul>");
         for (String line : of.lines()) words.append("<li>").append(Markup.xml(line)).append("</li>");
         String id = "du" + Hash.of(of.text());
-        return Panes.card("ds-busy " + id, of.title(), of.subtitle(), of.description(), canvas, height,
-                words + "</ul></details>" + Scripts.busy(id));
+        return Panes.card("ds-busy " + id, of.heading(), of.description(), canvas, height, words + "</ul>", Scripts.busy(id));
     }
 }

@@ -53,10 +53,12 @@ public final class Casting {
             hints.followed().forEach(this::identify);
             return;
         }
-        // Ann and Bob keep their colours from one picture to the next.
+        // Ann and Bob keep their colours from one picture to the next, also as "bob" or "Bob2".
         for (int i = 0; i < Names.FIRST.size(); i++) {
-            String name = Names.FIRST.get(i);
-            if (people.contains(name)) identities.put(name, Tone.IDENTITIES.get(i));
+            for (String name : people) {
+                if (!Names.FIRST.get(i).equalsIgnoreCase(name.replaceFirst("\\d+$", ""))) continue;
+                identities.put(name, Tone.IDENTITIES.get(i));
+            }
         }
         if (people.size() <= Tone.IDENTITIES.size()) people.forEach(this::identify);
     }

@@ -1,8 +1,12 @@
 package distsys.see.html;
 
 import distsys.see.canvas.Canvas;
+import distsys.see.canvas.Icon;
 import distsys.see.canvas.Labels;
 import distsys.see.canvas.SvgCanvas;
+import distsys.see.canvas.Tone;
+import distsys.see.cast.Cast;
+import distsys.see.cast.Heading;
 import distsys.see.text.Markup;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -16,6 +20,8 @@ import java.util.Map;
 public final class Panes {
 
     public static final int MARGIN = 20, RIGHT = 940;
+    /** The room that a node's body takes before its name, in pixels. */
+    public static final int ICON = 26;
     /** The card of a page has its own margins: the picture's are cut off. */
     private static final int EDGE = MARGIN - 2, WIDTH = Canvas.WIDTH - 2 * EDGE;
     /** At this width letters of 13 pixels still have 10. */
@@ -37,6 +43,11 @@ public final class Panes {
         canvas.open("pane", "", 0, 0, attributes);
     }
 
+    /** Draws the body that begins a row. */
+    public static void body(Canvas canvas, Icon body, int middle) {
+        Cast.body(canvas, body, Tone.REST, MARGIN + 10, middle, ICON - 4);
+    }
+
     /** Opens a group that keeps its shape in a squeezed pane, and is left out if the pane is squeezed to less than {@code least}. */
     public static void unsqueezed(Canvas canvas, double least) {
         canvas.open("word", "", 0, 0, Map.of("style", "--least:" + share(Math.min(0.99, least))));
@@ -49,15 +60,15 @@ public final class Panes {
     /**
      * The card of a picture that was drawn without its frame.
      *
-     * @param classes by which its script finds it
-     * @param below   HTML that follows the picture
+     * @param classes   by which its script finds it
+     * @param inspected HTML that is behind Inspect
      */
-    public static String card(String classes, String title, String subtitle, String description, SvgCanvas picture, int height,
-                              String below) {
-        return new HtmlCard(classes).title(title).subtitle(subtitle)
+    public static String card(String classes, Heading heading, String description, SvgCanvas picture, int height, String inspected,
+                              String script) {
+        return new HtmlCard(classes).heading(heading)
                 .add("<div class=\"ds-picture\" style=\"overflow-x:auto\" tabindex=\"0\" role=\"group\" aria-label=\"the picture\">"
                 + "<img alt=\"" + Markup.xml(description) + "\" width=\"" + WIDTH + "\" height=\"" + height
                 + "\" style=\"display:block;width:100%;min-width:" + NARROWEST + "px;height:auto;max-width:" + WIDTH + "px\" src=\""
-                + picture.address(EDGE, WIDTH, height, title, "") + "\"></div>").add(below).html();
+                + picture.address(EDGE, WIDTH, height, heading.title(), "") + "\"></div>").inspect(heading, inspected).add(script).html();
     }
 }

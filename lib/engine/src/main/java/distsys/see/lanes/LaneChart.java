@@ -29,8 +29,11 @@ public final class LaneChart {
 
     public record Place(double at, int lane) implements Anchor {}
 
-    /** {@code ENTERS} was sent before the picture; {@code LEAVES} has not arrived by its end. */
-    public enum Fate { ARRIVES, LOST, ENTERS, LEAVES }
+    /**
+     * {@code ENTERS} was sent before the picture. {@code LEAVES} has not arrived by its end, and is
+     * only a stub; {@code NEARS} is the same drawn most of its way, to show whom it is for.
+     */
+    public enum Fate { ARRIVES, LOST, ENTERS, LEAVES, NEARS }
 
     /**
      * How much it matters that something has its words. What is decisive gets them further away if

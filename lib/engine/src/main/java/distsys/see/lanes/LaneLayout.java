@@ -276,7 +276,7 @@ final class LaneLayout {
         int slant = isTall ? 14 : 30;
         Route route = switch (arrow.fate()) {
             case ARRIVES -> new Route(x1, y1, x2, y2, 0, first == last ? 16 : 0);
-            case LOST -> new Route(x1, y1, Math.min(stop, Math.max(x2, x1 + slant)),
+            case LOST, NEARS -> new Route(x1, y1, Math.min(stop, Math.max(x2, x1 + slant)),
                     first == last ? y1 - 14 : loss(arrow, side), 0, 0);
             case ENTERS -> Route.straight(Math.max(start, x2 - slant), y2 - 26 * side, x2, y2);
             case LEAVES -> Route.straight(x1, y1, Math.min(stop, x1 + slant), y1 + 26 * side);

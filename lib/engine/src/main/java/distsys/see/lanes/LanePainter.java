@@ -123,6 +123,7 @@ final class LanePainter {
         canvas.open("m", (arrow.tone().key() + " " + arrow.groups()).strip(), 0, 0, arrow.data());
         switch (arrow.fate()) {
             case ARRIVES, ENTERS -> Cast.arrow(canvas, route, at.gap(arrow), arrow.isReply());
+            case NEARS -> Cast.arrow(canvas, route, 0, arrow.isReply());
             case LOST -> Cast.lost(canvas, route);
             case LEAVES -> route.draw(canvas, "ln", 0);
         }

@@ -136,7 +136,9 @@ final class LaneWords {
             Route route = at.route(arrow);
             labels.arrow(names.segment(arrow));
             if (at.hasOrigin(arrow)) labels.reserve(Box.around(route.at(0), 4));
-            if (arrow.fate() == Fate.LOST) labels.reserve(Box.around(route.at(1), 6));
+            if (arrow.fate() == Fate.LOST || arrow.fate() == Fate.NEARS) {
+                labels.reserve(Box.around(route.at(1), 6));
+            }
             if (arrow.fate() != Fate.ARRIVES && arrow.fate() != Fate.ENTERS) continue;
             int[] head = Cast.arrowhead(route, at.gap(arrow));
             labels.reserve(Box.around(new Point((2 * head[0] + head[2] + head[4]) / 4,

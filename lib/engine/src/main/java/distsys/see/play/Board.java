@@ -1,18 +1,25 @@
 package distsys.see.play;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import distsys.see.canvas.Icon;
 import distsys.see.canvas.Sheet;
 import distsys.see.canvas.Tokens;
+import distsys.see.cast.Casting;
+import distsys.see.cast.Hints;
 import distsys.see.html.HtmlCard;
 import distsys.see.html.Scripts;
 import distsys.see.spacetime.Page;
 import distsys.see.text.Hash;
+import distsys.see.text.Json;
 import distsys.see.text.Markup;
+import distsys.see.text.Palette;
 import distsys.trace.Packed;
 import distsys.trace.Plural;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** A level's output: a still that can be solved on paper, and the script that replaces it. The still gives no answer away. */
 public final class Board {
@@ -38,7 +45,7 @@ public final class Board {
         String html = new HtmlCard("ds-level " + id).add("<div class=\"ds-paper\">").title(level.get("title").asText())
                 .add(paragraph(level.get("story").asText())).add("<p><b>" + Markup.xml(level.get("goal").asText()) + "</b></p>")
                 .add(cards(level.get("table"))).add(paragraph(budgets(level.get("table")) + " " + level.get("limits").asText()))
-                .add(code(level.get("code"))).add("</div>").html() + SCRIPT.element(id, Packed.word("", data), "{}");
+                .add(code(level.get("code"))).add("</div>").html() + SCRIPT.element(id, Packed.word("", data), cast(level.get("table")));
         if (html.getBytes(StandardCharsets.UTF_8).length <= LARGEST) return html;
         throw new IllegalArgumentException("This level's table does not fit into an output of 200 KB; give its nodes fewer states.");
     }
@@ -47,6 +54,19 @@ public final class Board {
     public static String page(JsonNode level) {
         return Page.document(level.get("title").asText(),
                 ":root { color-scheme: light dark; }\nmain { max-width: 1010px; margin: auto; }\n", html(level));
+    }
+
+    /** What play/cards.js draws on the cards: each node's body, the states that wear a crown, and the outlines of these icons. */
+    private static String cast(JsonNode table) {
+        var names = new ArrayList<String>();
+        table.get("names").forEach(name -> names.add(name.asText()));
+        Casting casting = Casting.of(names, Hints.NONE);
+        List<Icon> bodies = names.stream().map(casting::body).toList();
+        var outlines = new TreeMap<String, List<String>>();
+        Stream.concat(bodies.stream(), Stream.of(Icon.CROWN)).forEach(icon -> outlines.put(icon.key(), icon.layers()));
+        List<String> crowned = table.get("cards").findValuesAsText("status").stream().distinct()
+                .filter(status -> Palette.isLeader(status.replaceFirst("[ ,].*", "")) && !status.equals("true")).toList();
+        return Json.of(List.of(bodies.stream().map(Icon::key).toList(), crowned, outlines));
     }
 
     private static String cards(JsonNode table) {

@@ -4,6 +4,7 @@ import static distsys.see.view.Piece.SHEET;
 
 import distsys.model.NodeId;
 import distsys.see.canvas.Canvas;
+import distsys.see.canvas.Sheet;
 import distsys.see.canvas.Tone;
 import distsys.see.html.Sizes;
 import distsys.trace.Plural;
@@ -15,7 +16,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** The view standing still: its nodes, one request as numbered arrows, and a sentence for each number. */
-final class Architecture {
+final class Architecture implements StillFigure {
 
     private static final int TEXT = 19, MOST_LINES = 8;
     /** Up to this many sentences stand side by side, below their numbers. */
@@ -29,21 +30,22 @@ final class Architecture {
     private final Map<Integer, ArchitectureFigure> figures = new HashMap<>();
 
     Architecture(Playback run) {
-        this(run, List.of());
-    }
-
-    /** @param story the steps of a {@link FailureStory}, which has the sentences for them; empty to show a request */
-    Architecture(Playback run, List<Step> story) {
         this.run = run;
-        request = story.isEmpty() ? new Request(run) : new Request(run, story);
-        alarm = story.isEmpty() ? request.alarm() : "";
+        request = new Request(run);
+        alarm = request.alarm();
         Map<NodeId, Face> all = run.facesAfter(request.last);
-        // A failure is shown in a narrow panel, where a client that has no part in it would take a whole row.
-        Stream<NodeId> others = all.keySet().stream().filter(node -> request.involved().isEmpty()
-                || all.size() <= Request.MOST_NODES && (story.isEmpty() || !run.members.isClient(node)));
+        Stream<NodeId> others = all.keySet().stream().filter(_ -> request.involved().isEmpty() || all.size() <= Request.MOST_NODES);
         Stream.concat(request.involved().stream(), others).distinct().limit(Request.MOST_NODES).sorted()
                 .forEach(node -> faces.put(node, all.get(node)));
-        sentences = story.isEmpty() ? request.numbers.stream().map(request::sentence).toList() : List.of();
+        sentences = request.numbers.stream().map(request::sentence).toList();
+    }
+
+    @Override public Sheet sheet() {
+        return SHEET;
+    }
+
+    @Override public int width(int wish) {
+        return wish == Sizes.MIDDLE ? Boxes.LEAST_WIDE : wish;
     }
 
     private String smallPrint() {
@@ -59,8 +61,7 @@ final class Architecture {
         return String.join(" ", parts);
     }
 
-    /** All that it says, for those who do not see it. */
-    String words() {
+    @Override public String words() {
         var parts = new ArrayList<String>();
         for (String sentence : sentences) parts.add(parts.size() + 1 + ". " + sentence);
         if (!alarm.isEmpty()) parts.add(alarm);
@@ -71,8 +72,8 @@ final class Architecture {
         return String.join(" ", parts);
     }
 
-    /** Draws it from {@code top} down, and returns where it ends. */
-    int draw(Canvas canvas, int width, int top) {
+    @Override public int draw(Canvas canvas, int wish, int top) {
+        int width = width(wish);
         ArchitectureFigure figure = figures.computeIfAbsent(width, _ -> new ArchitectureFigure(run, request, faces, width));
         int y = figure.draw(canvas, top + 8) + 20;
         boolean isWide = figure.boxes.isWide;

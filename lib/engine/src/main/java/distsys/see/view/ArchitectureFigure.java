@@ -27,6 +27,8 @@ final class ArchitectureFigure {
 
     private record Name(String words, Box box) {}
 
+    private record Fault(int number, Tone tone, Point place) {}
+
     final Boxes boxes;
     private final Playback run;
     private final Request request;
@@ -34,6 +36,7 @@ final class ArchitectureFigure {
     private final List<Stage.Region> regions = new ArrayList<>();
     private final List<Route> tears = new ArrayList<>();
     private final List<Name> names = new ArrayList<>();
+    private final List<Fault> faults = new ArrayList<>();
     private final List<Bubble> bubbles = new ArrayList<>();
     private final Labels labels;
     private final Arrows arrows;
@@ -60,6 +63,7 @@ final class ArchitectureFigure {
         for (Boxes.Panel panel : boxes.panels) {
             labels.reserve(panel.box().x(), panel.box().y(), panel.box().width(), 28);
         }
+        placeFaults();
         arrows = new Arrows(run, request, boxes, labels);
         findTears(nodes);
         placeCallouts(new BubbleRoom(SHEET, labels, area, List.of()));
@@ -136,11 +140,15 @@ final class ArchitectureFigure {
         var callouts = new ArrayList<>(run.members.extras.callouts().reversed());
         Step last = request.last;
         boolean isWrong = last == run.violation();
-        if (last.node() != null && (isWrong || last.mark != null)) {
+        if (isWrong || last.mark != null) {
             String words = last.mark == null || last.mark.label().isEmpty()
                     ? Words.failure(last.sentence)
                     : last.mark.label().replaceFirst("[.:]$", "");
-            callouts.add(new Extras.Callout(last.node().name(), "", words, isWrong));
+            // A partition has no node, so the callout points at one that has its number.
+            NodeId node = faces.containsKey(last.node()) ? last.node() : faces.keySet().stream()
+                    .filter(one -> isOnSmallerSide(last, one)).findFirst()
+                    .orElse(faces.keySet().iterator().next());
+            callouts.add(new Extras.Callout(node.name(), "", words, isWrong));
         }
         callouts.sort((a, b) -> Boolean.compare(b.isViolation(), a.isViolation()));
         for (Extras.Callout callout : callouts) {
@@ -191,30 +199,36 @@ final class ArchitectureFigure {
             seat.card().draw(canvas, seat.words().x(), seat.words().y(), faces.get(node));
         });
         arrows.draw(canvas);
-        drawFaults(canvas);
+        for (Fault fault : faults) {
+            Arrows.number(canvas, fault.number(), fault.tone(), fault.place().x(), fault.place().y());
+        }
         bubbles.forEach(bubble -> bubble.draw(canvas));
         canvas.close();
         return top + whole.height();
     }
 
     /** A number without an arrow sits on its node, or on those of a partition's smaller side. */
-    private void drawFaults(Canvas canvas) {
+    private void placeFaults() {
         var counts = new LinkedHashMap<NodeId, Integer>();
         for (int i = 0; i < request.numbers.size(); i++) {
             Step step = request.numbers.get(i).step;
             if (!request.numbers.get(i).isFault()) continue;
-            List<String> side = step.kind() != Kind.CUT ? List.of() : Walls.sides(step.event.payload())
-                    .stream().reduce((a, b) -> b.size() < a.size() ? b : a).orElseThrow();
             for (NodeId node : faces.keySet()) {
-                if (!node.equals(step.node()) && !side.contains(node.name())) continue;
+                if (!node.equals(step.node()) && !isOnSmallerSide(step, node)) continue;
                 Boxes.Seat seat = boxes.seats.get(node);
                 double angle = Math.toRadians(225 - 1_400.0 / seat.radius()
                         * (counts.merge(node, 1, Integer::sum) - 1));
-                Arrows.number(canvas, i + 1, tone(run, step),
-                        seat.x() + Curve.round(seat.radius() * StrictMath.cos(angle)),
+                var place = new Point(seat.x() + Curve.round(seat.radius() * StrictMath.cos(angle)),
                         seat.y() + Curve.round(seat.radius() * StrictMath.sin(angle)));
+                faults.add(new Fault(i + 1, tone(run, step), place));
+                labels.reserve(Box.around(place, Arrows.RADIUS));
             }
         }
+    }
+
+    private static boolean isOnSmallerSide(Step step, NodeId node) {
+        return step.kind() == Kind.CUT && Walls.sides(step.event.payload()).stream()
+                .reduce((a, b) -> b.size() < a.size() ? b : a).orElseThrow().contains(node.name());
     }
 
     static Tone tone(Playback run, Step step) {

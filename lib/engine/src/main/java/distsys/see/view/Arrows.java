@@ -126,7 +126,21 @@ final class Arrows {
                 for (Tag tag : free) if (covered(flight, tag.box()) <= allowed) return tag;
             }
         }
-        return candidates(ways.get(flight), best, "").getFirst();
+        return nearestFree(ways.get(flight), best, labels);
+    }
+
+    /** Among so many arrows, a number may have to lie beside its own. */
+    private static Tag nearestFree(Wire way, double best, Labels labels) {
+        for (int aside = 0; aside <= 4 * RADIUS; aside += 4) {
+            for (int percent = 6; percent <= 94; percent += 2) {
+                Point p = way.at(percent / 100.0);
+                for (Point spot : List.of(new Point(p.x() + aside, p.y()), new Point(p.x() - aside, p.y()),
+                        new Point(p.x(), p.y() + aside), new Point(p.x(), p.y() - aside))) {
+                    if (labels.free(Box.around(spot, RADIUS))) return new Tag(Box.around(spot, RADIUS), "", false);
+                }
+            }
+        }
+        return candidates(way, best, "").getFirst();
     }
 
     private long covered(Flight own, Box box) {

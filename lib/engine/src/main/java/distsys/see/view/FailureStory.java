@@ -15,11 +15,15 @@ final class FailureStory {
     static final String MUTED = "color:" + Tokens.MUTED, RED = "color:" + Tone.HARM.strong();
 
     /** @param remark what the check says about the step */
-    private record Entry(Effects effects, String time, String sentence, String detail, String remark) {}
+    record Entry(Effects effects, String time, String sentence, String detail, String remark) {}
 
     final Playback run;
     final List<Step> steps;
-    private final List<Entry> entries = new ArrayList<>();
+    final List<Entry> entries = new ArrayList<>();
+    /** The step at which it goes wrong; null if the story has none, as when something fails to happen. */
+    final Step culprit;
+    /** What went wrong, without a final period. */
+    final String callout;
     private final String ending;
 
     FailureStory(Playback run, Evidence evidence) {
@@ -34,6 +38,14 @@ final class FailureStory {
                     one.remark == null ? "" : one.remark));
         }
         ending = ending(evidence, words);
+        culprit = steps.stream().filter(step -> evidence.isAtEvent() && step == run.violation()).findAny().orElse(null);
+        callout = (evidence.overdue() != null ? evidence.overdue().missing() : hasThrown(evidence) ? ending : evidence.headline())
+                .replaceFirst("[.:]$", "");
+    }
+
+    /** A run also fails if one of the check's nodes finds a violation, whose headline is a whole sentence. */
+    private boolean hasThrown(Evidence evidence) {
+        return run.violation() != null && run.violation().kind() == Kind.FAIL && evidence.headline().endsWith(":");
     }
 
     /** A node that is stuck in a loop looks the same as one that has stopped, unless we say so. */
@@ -49,8 +61,7 @@ final class FailureStory {
         if (overdue != null) {
             return "From " + words.time(overdue.from()) + " to " + words.time(overdue.until()) + ", " + overdue.missing() + ".";
         }
-        // A run also fails if one of the check's nodes finds a violation, whose headline is a whole sentence.
-        if (wrong != null && wrong.kind() == Kind.FAIL && evidence.headline().endsWith(":")) {
+        if (hasThrown(evidence)) {
             return wrong.node() + " failed: " + ValueText.cut(Narrator.reason(wrong.event).replaceFirst("^LearnersFault: ", ""));
         }
         if (evidence.isAtEvent() || run.trace.isExplored()) return evidence.headline();

@@ -81,24 +81,6 @@ final class Request {
         }
     }
 
-    /** One number for each of these steps. It has the messages that the step sent, or else the one that it got from outside the story. */
-    Request(Playback run, List<Step> story) {
-        this.run = run;
-        last = story.getLast();
-        for (Step step : story) {
-            var number = new Number(step, null);
-            numbers.add(number);
-            boolean onlyReceives = step.sent.isEmpty() && step.message != null && !story.contains(step.message.start);
-            for (Flight flight : onlyReceives ? List.of(step.message) : step.sent) {
-                if (numberOf.size() == MOST_ARROWS || number.flights.stream().anyMatch(other -> isSameLink(other, flight))) continue;
-                number.flights.add(flight);
-                numberOf.put(flight, number);
-            }
-        }
-        omissions.add("The numbers are those of the steps above.");
-        noteEarlierPartitions();
-    }
-
     /** A partition that began before the first number has no number of its own, but may explain all that follows. */
     private void noteEarlierPartitions() {
         Step first = numbers.getFirst().step;

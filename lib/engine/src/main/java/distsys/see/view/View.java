@@ -49,7 +49,7 @@ public final class View {
     private int begin, end;
     private Playback run;
     private String film, packed, still;
-    private Architecture diagram;
+    private StillFigure diagram;
     /** Null if the nodes' source is not known. */
     private Replay replay;
     private boolean opensWithCode;
@@ -207,8 +207,8 @@ public final class View {
         return e.kind() == Kind.FAIL || description.marks().stream().anyMatch(mark -> mark.violation() && mark.event().test(e));
     }
 
-    private Architecture diagram() {
-        if (diagram == null) diagram = story() == null ? new Architecture(run()) : new Architecture(story.run, story.steps);
+    private StillFigure diagram() {
+        if (diagram == null) diagram = story() == null || story.steps.isEmpty() ? new Architecture(run()) : new FailureLanes(story);
         return diagram;
     }
 
@@ -271,10 +271,10 @@ public final class View {
         if (!chosenStill.isEmpty()) return chosenStill;
         run();
         if (still == null) {
-            still = new Sizes(Sheet.VIEW, title(), words(), wanted -> {
+            still = new Sizes(diagram().sheet(), title(), words(), wanted -> {
                 // Beside a recording there is room for only one size.
-                int width = opensWithCode ? Sizes.WIDE : wanted == Sizes.MIDDLE ? Boxes.LEAST_WIDE : wanted;
-                return new Sizes.Fitted(width, canvas -> diagram().draw(canvas, width, 0));
+                int wish = opensWithCode ? Sizes.WIDE : wanted;
+                return new Sizes.Fitted(diagram().width(wish), canvas -> diagram().draw(canvas, wish, 0));
             }).html(Hash.of(words(), film()));
         }
         return still;
@@ -283,9 +283,10 @@ public final class View {
     /** The diagram in its card; null if there is nothing to draw. */
     public byte[] png() {
         if (!refusal().isEmpty()) return null;
-        int top = heading().height(Sheet.VIEW), height = diagram().draw(new SvgCanvas(Sheet.VIEW), Sizes.WIDE, top) + 14;
+        Sheet sheet = diagram().sheet();
+        int top = heading().height(sheet), height = diagram().draw(new SvgCanvas(sheet), Sizes.WIDE, top) + 14;
         boolean hasRoom = !opensWithCode && SCRIPT_BYTES + packed.length() + 3 * still().length() <= MOST_BYTES;
-        return PixelCanvas.longPng(Sheet.VIEW, hasRoom ? height : 0, canvas -> {
+        return PixelCanvas.longPng(sheet, hasRoom ? height : 0, canvas -> {
             heading().draw(canvas, height);
             diagram().draw(canvas, Sizes.WIDE, top);
             return height;

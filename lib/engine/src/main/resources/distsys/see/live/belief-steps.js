@@ -1,6 +1,6 @@
 // After panes.js and player.js. The library has drawn the beliefs after each step; here they are
 // put in their place. For one picture: id is the class of its copies on the page, word its packed
-// rows, options the step to begin with; the end is the step after the last.
+// rows, options the step to begin with and the faults; the end is the step after the last.
 
 /** Shapes from their source: as XML, in which learners' words are escaped and nothing runs. */
 function shapes(source) {
@@ -21,7 +21,9 @@ function enliven(root, rows) {
 
   const player = Player({name: "step through the " + count + " steps", seek: show,
     pace: () => [isCalm() ? 2000 : 600, 1], inspect: root.querySelector(".ds-inspect")});
-  player.lay(trackOf(Array.from({length: count + 1}, (_, k) => k / count)));
+  const [first, faults] = options;
+  player.lay({...trackOf(Array.from({length: count + 1}, (_, k) => k / count)),
+    moments: faults.map(([k, name, icon]) => [k / count, k, name, "fault", icon])});
 
   const place = g => (g.getAttribute("transform") || "0 0").match(/[\d.]+/g).map(Number);
   /** In a narrow window: brings the step into view. */
@@ -63,7 +65,7 @@ function enliven(root, rows) {
   });
 
   states.row.before(player.element);
-  show(options);
+  show(first);
 }
 
 const roots = [...document.querySelectorAll(".ds-beliefs." + id)]

@@ -77,6 +77,7 @@ function panes(root, fitted) {
   const source = new TextDecoder().decode(bytes(img.src.slice(img.src.indexOf(",") + 1)));
   const drawn = document.importNode(new DOMParser().parseFromString(source, "image/svg+xml").documentElement, true);
   const all = [...drawn.querySelectorAll("g.pane")].map(g => pane(drawn, g));
+  all[0].body.append(...drawn.querySelectorAll("defs"));
   root.prepend(make("style", {}, CSS));
   all[0].body.setAttribute("aria-label", img.alt);
   box.classList.add("ds-panes");

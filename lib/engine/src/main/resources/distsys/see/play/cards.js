@@ -25,6 +25,16 @@ function logBoxes(terms, committed) {
     {role: "img", ariaLabel: `term ${term}${at < committed ? ", committed" : ""}`})));
 }
 
+/** A node's name after its body, which is a crown while it leads. Board.java writes `options`. */
+function nameOf(name, node, status) {
+  const [bodies, crowned, outlines] = options, layers = outlines[crowned.includes(status) ? "crown" : bodies[node]];
+  const icon = document.createElementNS("http://www.w3.org/2000/svg", "svg");
+  icon.setAttribute("viewBox", "-128 -128 256 256");
+  icon.setAttribute("aria-hidden", "true");
+  icon.innerHTML = `<path d="${layers.at(-1)}"/>`;
+  return make("b", {}, icon, name);
+}
+
 /** `before` and `now` are positions. `play(turn)` is called with one of the `offers`. */
 function drawCards(table, before, now, offers, play) {
   table.buttons ??= buttonWords(table);
@@ -42,7 +52,7 @@ function drawCards(table, before, now, offers, play) {
           return button(face, () => play(turn), {"aria-label": `${face.textContent}: ${name}`, "data-move": turn.event});
         });
     });
-    return part("div", `card ${card.color}`, part("div", "head", make("b", {}, name), " ", make("span", {}, card.status)), ...rows,
+    return part("div", `card ${card.color}`, part("div", "head", nameOf(name, node, card.status), " ", make("span", {}, card.status)), ...rows,
       part("div", "actions", ...buttons));
   });
 }

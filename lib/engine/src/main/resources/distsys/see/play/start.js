@@ -1,4 +1,4 @@
-// Starts each copy of one level on the page: id is their class, and word the packed level.
+// Starts each copy of one level on the page: id is their class, word the packed level, and options its icons.
 
 async function start(root) {
   root.dataset.live = "1";

@@ -1,0 +1,227 @@
+package distsys.see.view;
+
+import distsys.model.NodeId;
+import distsys.see.canvas.Canvas;
+import distsys.see.canvas.Icon;
+import distsys.see.canvas.Sheet;
+import distsys.see.canvas.Tone;
+import distsys.see.cast.Bubble.Voice;
+import distsys.see.lanes.LaneChart;
+import distsys.see.lanes.LaneChart.Arrow;
+import distsys.see.lanes.LaneChart.Fate;
+import distsys.see.lanes.LaneChart.Place;
+import distsys.see.lanes.LaneChart.Remark;
+import distsys.see.lanes.LaneChart.Weight;
+import distsys.see.lanes.Troubles;
+import distsys.see.text.Palette;
+import distsys.see.text.Words;
+import distsys.see.view.FailureStory.Entry;
+import distsys.trace.Event;
+import distsys.trace.Plural;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * A {@link FailureStory} on lanes, with the story's numbers. Its events are evenly spaced, since a
+ * story may skip hours. Takes time linear in the number of steps of the run.
+ */
+final class FailureLanes implements StillFigure {
+
+    /** As many lanes as fit on a phone. */
+    private static final int MOST_LANES = 7;
+    /** With more lanes, a phone has no room for their roles. */
+    private static final int MOST_ROLES = 3;
+    private static final int MOST_ARROWS = 22;
+    /** In characters. A longer remark would cover the arrows, and the story has it anyway. */
+    private static final int LONGEST_REMARK = 44;
+
+    private final FailureStory story;
+    private final Playback run;
+    private final List<NodeId> nodes;
+    private final List<Flight> flights = new ArrayList<>();
+    /** The steps that are drawn, in order: the story's, and the other ends of their messages. */
+    private final List<Step> drawn;
+    private final LaneChart chart;
+
+    FailureLanes(FailureStory story) {
+        this.story = story;
+        run = story.run;
+        story.steps.forEach(this::addFlights);
+        List<NodeId> involved = Stream.concat(story.steps.reversed().stream().map(Step::node),
+                        flights.stream().flatMap(flight -> Stream.of(flight.from(), flight.to())))
+                .filter(run.first::containsKey).distinct().toList();
+        nodes = run.members.casting.peopleOutermost((involved.isEmpty() ? run.members.all : involved)
+                .stream().limit(MOST_LANES).sorted().toList(), NodeId::name);
+        flights.removeIf(flight -> !nodes.contains(flight.from()) || !nodes.contains(flight.to()));
+        drawn = Stream.concat(story.steps.stream(), flights.stream().flatMap(this::ends))
+                .filter(step -> step.event != null).distinct()
+                .sorted((a, b) -> a.index - b.index).toList();
+
+        chart = new LaneChart(names(), run.members.casting, true);
+        addStates();
+        var troubles = new Troubles(chart, run.trace, this::at, _ -> 0);
+        troubles.addAll();
+        chart.moments.clear();
+        if (nodes.size() <= MOST_ROLES) addRoles();
+        flights.forEach(flight -> addArrow(flight, troubles));
+        addCallout();
+        for (int i = 0; i < story.entries.size(); i++) addNumber(i + 1, story.entries.get(i));
+        if (!run.trace.isExplored()) chart.notices.add(LaneChart.NOT_TO_SCALE);
+        if (involved.size() > MOST_LANES) {
+            chart.notices.add(Plural.of(involved.size() - MOST_LANES, "node") + " left out");
+        }
+    }
+
+    private List<String> names() {
+        return nodes.stream().map(NodeId::name).toList();
+    }
+
+    /** The message that the step got, and one to each node that it sent any to. */
+    private void addFlights(Step step) {
+        Stream<Flight> sent = step.sent.stream().filter(flight -> step.sent.stream()
+                .filter(other -> other.to().equals(flight.to())).findFirst().orElseThrow() == flight);
+        Stream.concat(Stream.ofNullable(step.message), sent)
+                .filter(flight -> !flights.contains(flight) && !flight.from().equals(flight.to()))
+                .limit(MOST_ARROWS - flights.size()).toList().forEach(flights::add);
+    }
+
+    private Stream<Step> ends(Flight flight) {
+        return hasEnded(flight) ? Stream.of(flight.start, flight.end) : Stream.of(flight.start);
+    }
+
+    private boolean hasEnded(Flight flight) {
+        return flight.end != null && flight.end.index <= story.steps.getLast().index;
+    }
+
+    /** There is half a place before the first step, and a whole one after the last. */
+    private double at(double position) {
+        return (position + 0.5) / (drawn.size() + 0.5);
+    }
+
+    /** An event that is not drawn lies between those that are. */
+    private double at(Event e) {
+        for (int i = 0; i < drawn.size(); i++) {
+            long next = drawn.get(i).event.seq();
+            if (e.seq() > next) continue;
+            if (i == 0) return e.seq() == next ? at(0) : LaneChart.BEFORE;
+            long previous = drawn.get(i - 1).event.seq();
+            return at(i - (double) (next - e.seq()) / (next - previous));
+        }
+        return LaneChart.AFTER;
+    }
+
+    private Place place(Step step, NodeId node) {
+        return new Place(step.event == null ? 0 : at(step.event), nodes.indexOf(node));
+    }
+
+    /** A fault of the network is put beside its tear, or else on the first lane. */
+    private Place place(Step step) {
+        Place own = place(step, step.node());
+        return own.lane() != LaneChart.NONE ? own : new Place(own.at(), chart.tears.stream()
+                .filter(tear -> tear.from() == own.at()).mapToInt(LaneChart.Tear::wall).min().orElse(0));
+    }
+
+    private void addRoles() {
+        for (int i = 0; i < nodes.size(); i++) {
+            LaneChart.Lane lane = chart.lanes.get(i);
+            String role = run.members.ownRole(nodes.get(i));
+            if (role.isEmpty()) continue;
+            chart.lanes.set(i, new LaneChart.Lane(lane.name() + " " + role, lane.body(), lane.tone()));
+        }
+    }
+
+    /** A node's state, as it is at the steps that are drawn. The usual state has a plain lane. */
+    private void addStates() {
+        Map<NodeId, Face> faces = new HashMap<>(run.first);
+        Map<NodeId, String> words = new HashMap<>();
+        Map<NodeId, Double> since = new HashMap<>();
+        for (Step step : run.steps.subList(0, story.steps.getLast().index + 1)) {
+            if (step.after != null) faces.put(step.node(), step.after);
+            int position = drawn.indexOf(step);
+            for (NodeId node : position < 0 ? List.<NodeId>of() : nodes) {
+                Face face = faces.get(node);
+                String word = face.status() == Face.Status.UP ? face.word() : "";
+                if (word.equals(words.get(node))) continue;
+                boolean isOwn = node.equals(step.node()) && step.changesCard()
+                        && !(step.before.word().equals(word) && step.before.status() == face.status());
+                double now = isOwn ? at(position)
+                        : position == 0 ? LaneChart.BEFORE : at(position - 0.5);
+                if (words.containsKey(node)) addState(node, words.get(node), since.get(node), now);
+                words.put(node, word);
+                since.put(node, now);
+            }
+        }
+        for (NodeId node : nodes) {
+            addState(node, words.getOrDefault(node, ""), since.getOrDefault(node, 0.0),
+                    LaneChart.AFTER);
+        }
+    }
+
+    private void addState(NodeId node, String word, double from, double to) {
+        int look = word.isEmpty() ? 0 : run.palette.look(word);
+        if (look == 0) return;
+        chart.bars.add(new LaneChart.Bar(nodes.indexOf(node), from, to, LaneChart.Style.STRIP,
+                Palette.tone(look), Palette.isLeader(word) ? Icon.CROWN : null,
+                List.of(Sheet.LANES.fit("word", word, 160))));
+    }
+
+    private void addArrow(Flight flight, Troubles troubles) {
+        boolean isLost = hasEnded(flight) && flight.loss != null;
+        Place to = hasEnded(flight) ? place(flight.end, flight.to())
+                : new Place(at(drawn.indexOf(flight.start) + 0.5), nodes.indexOf(flight.to()));
+        List<String> names = Stream.of(flight.label, Words.brief(flight.send.type()))
+                .map(name -> Sheet.LANES.fit("lb", name, 190) + (isLost ? " lost" : ""))
+                .distinct().toList();
+        boolean isTold = story.steps.contains(flight.end) || flight.start == story.culprit;
+        chart.arrows.add(new Arrow(place(flight.start, flight.from()), to,
+                isLost ? Fate.LOST : hasEnded(flight) ? Fate.ARRIVES : Fate.NEARS,
+                isLost ? troubles.wall(flight.end.event) : LaneChart.NONE,
+                Arrows.ofLine(run, flight), run.members.isReply(flight), names,
+                isTold ? Weight.DECISIVE : Weight.ORDINARY, "", Map.of()));
+    }
+
+    /** At its step if it has one, and otherwise where the story ends. */
+    private void addCallout() {
+        Place place = story.culprit != null ? place(story.culprit)
+                : new Place(at(drawn.size() - 0.3), place(story.steps.getLast()).lane());
+        chart.remarks.add(new Remark(place, Voice.of(true, true), story.callout, Weight.DECISIVE));
+    }
+
+    /** The number of a crash or a restart takes the place of its sign. */
+    private void addNumber(int number, Entry entry) {
+        Step step = entry.effects().step;
+        Place place = place(step);
+        chart.signs.removeIf(sign -> sign.place().equals(place));
+        Tone tone = step == story.culprit ? Tone.HARM : step.isFault() ? Tone.FAULT : Tone.REST;
+        chart.signs.add(new LaneChart.Sign(place, tone, null, Integer.toString(number)));
+        boolean isNewTime = chart.ticks.stream().noneMatch(t -> t.label().equals(entry.time()));
+        if (!entry.time().isEmpty() && isNewTime) {
+            chart.ticks.add(new LaneChart.Tick(place.at(), entry.time()));
+        }
+        String remark = entry.remark().replaceFirst("\\.$", "");
+        boolean isSaid = chart.remarks.stream().anyMatch(other -> other.words().equals(remark));
+        if (step == story.culprit || isSaid || remark.isEmpty()) return;
+        if (remark.length() > LONGEST_REMARK) return;
+        chart.remarks.add(new Remark(place, Voice.of(false, false), remark, Weight.DECISIVE));
+    }
+
+    @Override public Sheet sheet() {
+        return Sheet.LANES;
+    }
+
+    @Override public String words() {
+        return "The steps above, on a lane for each of " + Narrator.list(names()) + ". "
+                + story.callout + ".";
+    }
+
+    @Override public int width(int wish) {
+        return chart.picture(wish).width();
+    }
+
+    @Override public int draw(Canvas canvas, int wish, int top) {
+        return chart.picture(wish).draw(canvas, top);
+    }
+}
