@@ -41,5 +41,7 @@ test('a story that is too long shows its end, and a button leads to its picture'
   await expectSeen(page.locator('.ds-call-table tr').last());
   await grader.check(page, { exercise: '59-failover', name: 'AsksOnce', stage: 2 });
   await press(page, 'Picture');
-  await expect(page.locator('.ex-run .ds-still')).toBeInViewport({ ratio: 0.9 });
+  // The picture keeps the size of its labels, so it may be taller than the panel.
+  const [panel, still] = await Promise.all(['.ex-view', '.ex-run .ds-still'].map((part) => page.locator(part).boundingBox()));
+  await expect(page.locator('.ex-run .ds-still')).toBeInViewport({ ratio: 0.9 * Math.min(1, panel.height / still.height) });
 });

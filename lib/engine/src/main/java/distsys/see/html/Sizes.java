@@ -114,9 +114,11 @@ public final class Sizes {
         out.append("<style>.ds-sizes{container-type:inline-size}");
         for (int i = 1; i < all.size(); i++) {
             Drawn d = all.get(i);
+            // One that is too wide for a phone scrolls anyway, so it keeps the size of its smallest labels.
+            int narrowest = i == all.size() - 1 && least(d.width()) > NARROW ? d.width() : least(d.width());
             out.append("@container (max-width:").append(i == 1 ? wideUntil : least(all.get(i - 1).width())).append("px){.").append(id)
                     .append(">img{content:url(").append(d.address()).append(");margin:0 auto;aspect-ratio:").append(d.width()).append('/')
-                    .append(d.height()).append(";min-width:").append(least(d.width())).append("px!important;max-width:")
+                    .append(d.height()).append(";min-width:").append(narrowest).append("px!important;max-width:")
                     .append(d.width() * LARGEST_PERCENT / 100).append("px!important}}");
         }
         return out.append("</style></div>").toString();

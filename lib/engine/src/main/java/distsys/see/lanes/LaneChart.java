@@ -148,6 +148,11 @@ public final class LaneChart {
         this.isTerse = isTerse;
     }
 
+    boolean beginsWrongBar(Anchor anchor) {
+        return anchor instanceof Place place && bars.stream().anyMatch(
+                bar -> bar.isWrong() && bar.lane() == place.lane() && bar.from() == place.at());
+    }
+
     boolean isTerse() {
         return isTerse;
     }

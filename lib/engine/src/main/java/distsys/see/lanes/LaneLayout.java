@@ -206,6 +206,9 @@ final class LaneLayout {
         if (anchor instanceof Arrow arrow) return Box.around(route(arrow).at(1), 8);
         Place place = (Place) anchor;
         Point p = point(place);
+        if (isTall && chart.beginsWrongBar(place)) {
+            return new Box(p.x() - 6, p.y() - 6, 12, 6 + TallSpacing.CHIP);
+        }
         if (isTall || place.lane() == LaneChart.NONE || !hasBlock(place)) {
             return Box.around(p, Math.max(6, reach(p) + 1));
         }

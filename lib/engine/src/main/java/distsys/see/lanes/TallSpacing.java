@@ -24,6 +24,9 @@ final class TallSpacing {
     /** In pixels: the axis if nothing needs more, a message's row, and the room at either end. */
     private static final int SHORTEST = 300, ROW = 30, MARGIN = 16;
 
+    /** The room for a bar's words, which a callout about the bar leaves free. */
+    static final int CHIP = 48;
+
     private record Need(double since, int pixels) {}
 
     /** What must lie above each instant, and below it. */
@@ -49,7 +52,8 @@ final class TallSpacing {
             int lines = Math.min(4, 1 + remark.words().length() / 32);
             if (remark.weight() == Weight.DECISIVE) {
                 need(at, at, 0);
-                below.merge(instant(at), remark.voice().height(lines) + 24, Integer::sum);
+                int chip = chart.beginsWrongBar(remark.anchor()) ? CHIP : 0;
+                below.merge(instant(at), chip + remark.voice().height(lines) + 24, Integer::sum);
             }
         }
         double stretch = 1 + 0.4 * room, before = 0;
