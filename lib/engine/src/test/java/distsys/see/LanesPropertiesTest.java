@@ -123,7 +123,8 @@ class LanesPropertiesTest {
                 .collect(Collectors.toMap(seq -> seq, seq -> "This is cause " + seq + "."));
         View view = run.view().explaining(
                 new Evidence("Answer", Set.of(), run.words(), true, causes, null, List.of()));
-        List<String> numbers = view.storyText().lines().filter(line -> line.matches("\\d+\\. .*"))
+        List<String> numbers = view.storyText().lines()
+                .filter(line -> line.matches("\\d+\\. .*"))
                 .map(line -> line.substring(0, line.indexOf('.'))).toList();
         for (Measured picture : Stills.of(view, Sheet.LANES)) {
             assertEquals(List.of(), picture.illegible());

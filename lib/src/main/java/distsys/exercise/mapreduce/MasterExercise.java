@@ -141,7 +141,7 @@ public final class MasterExercise implements Exercise {
 
     @Override public Shown picture(Trace failing, List<Description.Mark> marks) {
         // An answer that throws has no marks; the line that threw says more than a picture.
-        return marks.isEmpty() ? null : WorkerLanes.of(failing);
+        return marks.isEmpty() ? null : WorkerLanes.of(failing, marks.getLast());
     }
 
     private static Description.Row row(String label, String value) {

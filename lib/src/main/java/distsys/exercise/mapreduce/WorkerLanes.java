@@ -4,6 +4,7 @@ import distsys.exercise.Find;
 import distsys.model.NodeId;
 import distsys.see.Shown;
 import distsys.see.StateTimeline;
+import distsys.see.view.Description.Mark;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
@@ -21,7 +22,7 @@ final class WorkerLanes {
     private WorkerLanes() {}
 
     /** Null if no task has arrived, or if the picture would be too crowded. */
-    static Shown of(Trace trace) {
+    static Shown of(Trace trace, Mark failure) {
         List<Event> executions = trace.keptOfKind(Kind.DELIVER).stream()
                 .filter(e -> e.node().index() > 1 && !Tasks.name(e).isEmpty()).toList();
         String[] workers = trace.nodes().stream().skip(2).map(NodeId::name).toArray(String[]::new);
@@ -37,6 +38,8 @@ final class WorkerLanes {
             Duration stop = Duration.ofNanos(end == null ? until : end.time());
             lanes = lanes.bar(given.node().name(), Duration.ofNanos(given.time()), stop, fate + task);
         }
+        Event wrong = Find.first(trace, failure.event());
+        if (wrong != null && wrong.time() <= until) lanes = lanes.violation(failure.event(), failure.label());
         return lanes.rows(workers).tone("work", "map", "reduce").tone("fault", "lost", "failed").tone("good", "redo")
                 .title("What the workers did").subtitle("each bar starts when its worker receives the task");
     }

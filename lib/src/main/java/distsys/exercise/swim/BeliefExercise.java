@@ -16,10 +16,8 @@ import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
 import distsys.model.NodeId;
-import distsys.see.Shown;
 import distsys.see.view.Description;
 import distsys.see.view.Template;
-import distsys.trace.Trace;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -77,13 +75,6 @@ public final class BeliefExercise implements Exercise {
                 null, rows);
         return new Description(null, null, cards, Description.NONE.messages(), Description.NONE.places(), Description.NONE.focus(),
                 List.of());
-    }
-
-    @Override public Shown picture(Trace failing, List<Description.Mark> marks) {
-        // While every node considers all the others alive, the picture would be empty.
-        boolean hasSuspect = failing.changes().values().stream()
-                .anyMatch(fields -> fields.getOrDefault("beliefs", "").contains("SUSPECT"));
-        return hasSuspect ? new BeliefsStill(failing) : null;
     }
 
     @Order(1)

@@ -24,7 +24,7 @@ public final class Panes {
     public static final int ICON = 26;
     /** The card of a page has its own margins: the picture's are cut off. */
     private static final int EDGE = MARGIN - 2, WIDTH = Canvas.WIDTH - 2 * EDGE;
-    /** At this width letters of 13 pixels still have 10. */
+    /** Without scripts, the picture scrolls below this width. */
     private static final int NARROWEST = WIDTH * 4 / 5;
 
     private Panes() {}

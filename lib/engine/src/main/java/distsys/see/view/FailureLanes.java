@@ -17,9 +17,12 @@ import distsys.see.text.Palette;
 import distsys.see.text.Words;
 import distsys.see.view.FailureStory.Entry;
 import distsys.trace.Event;
+import distsys.trace.Kind;
 import distsys.trace.Plural;
-import java.util.ArrayList;
+import distsys.trace.TraceDetails.Loss;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -30,7 +33,7 @@ import java.util.stream.Stream;
  */
 final class FailureLanes implements StillFigure {
 
-    /** As many lanes as fit on a phone. */
+    /** As many lanes as fit on a phone. Only a node that takes a step can get a further one. */
     private static final int MOST_LANES = 7;
     /** With more lanes, a phone has no room for their roles. */
     private static final int MOST_ROLES = 3;
@@ -41,7 +44,7 @@ final class FailureLanes implements StillFigure {
     private final FailureStory story;
     private final Playback run;
     private final List<NodeId> nodes;
-    private final List<Flight> flights = new ArrayList<>();
+    private final List<Flight> flights;
     /** The steps that are drawn, in order: the story's, and the other ends of their messages. */
     private final List<Step> drawn;
     private final LaneChart chart;
@@ -49,16 +52,21 @@ final class FailureLanes implements StillFigure {
     FailureLanes(FailureStory story) {
         this.story = story;
         run = story.run;
-        story.steps.forEach(this::addFlights);
-        List<NodeId> involved = Stream.concat(story.steps.reversed().stream().map(Step::node),
-                        flights.stream().flatMap(flight -> Stream.of(flight.from(), flight.to())))
+        List<Flight> told = messages();
+        List<NodeId> actors = story.steps.stream().map(Step::node).filter(run.first::containsKey)
+                .distinct().toList();
+        List<NodeId> involved = Stream.concat(actors.stream(),
+                told.stream().flatMap(flight -> Stream.of(flight.from(), flight.to())))
                 .filter(run.first::containsKey).distinct().toList();
-        nodes = run.members.casting.peopleOutermost((involved.isEmpty() ? run.members.all : involved)
-                .stream().limit(MOST_LANES).sorted().toList(), NodeId::name);
-        flights.removeIf(flight -> !nodes.contains(flight.from()) || !nodes.contains(flight.to()));
+        List<NodeId> chosen = (involved.isEmpty() ? run.members.all : involved).stream()
+                .limit(Math.max(MOST_LANES, actors.size())).sorted().toList();
+        nodes = run.members.casting.peopleOutermost(chosen, NodeId::name);
+        flights = told.stream().filter(one -> nodes.containsAll(List.of(one.from(), one.to())))
+                .limit(MOST_ARROWS).sorted(Comparator.comparingLong(one -> one.send.seq()))
+                .toList();
         drawn = Stream.concat(story.steps.stream(), flights.stream().flatMap(this::ends))
                 .filter(step -> step.event != null).distinct()
-                .sorted((a, b) -> a.index - b.index).toList();
+                .sorted(Comparator.comparingInt(step -> step.index)).toList();
 
         chart = new LaneChart(names(), run.members.casting, true);
         addStates();
@@ -70,8 +78,8 @@ final class FailureLanes implements StillFigure {
         addCallout();
         for (int i = 0; i < story.entries.size(); i++) addNumber(i + 1, story.entries.get(i));
         if (!run.trace.isExplored()) chart.notices.add(LaneChart.NOT_TO_SCALE);
-        if (involved.size() > MOST_LANES) {
-            chart.notices.add(Plural.of(involved.size() - MOST_LANES, "node") + " left out");
+        if (flights.size() < told.size()) {
+            chart.notices.add(Plural.of(told.size() - flights.size(), "message") + " left out");
         }
     }
 
@@ -79,13 +87,27 @@ final class FailureLanes implements StillFigure {
         return nodes.stream().map(NodeId::name).toList();
     }
 
-    /** The message that the step got, and one to each node that it sent any to. */
-    private void addFlights(Step step) {
-        Stream<Flight> sent = step.sent.stream().filter(flight -> step.sent.stream()
-                .filter(other -> other.to().equals(flight.to())).findFirst().orElseThrow() == flight);
-        Stream.concat(Stream.ofNullable(step.message), sent)
-                .filter(flight -> !flights.contains(flight) && !flight.from().equals(flight.to()))
-                .limit(MOST_ARROWS - flights.size()).toList().forEach(flights::add);
+    /** The most important first: those that the steps got, and then those that the last sent. */
+    private List<Flight> messages() {
+        Stream<Flight> received = story.steps.stream().map(step -> step.message);
+        return Stream.concat(received, story.steps.reversed().stream().flatMap(this::sent))
+                .filter(flight -> flight != null && !flight.from().equals(flight.to()))
+                .distinct().toList();
+    }
+
+    /** One for each receiver: the first that is lost, or else the first. */
+    private Stream<Flight> sent(Step step) {
+        var byReceiver = new LinkedHashMap<NodeId, Flight>();
+        for (Flight flight : step.sent) {
+            if (flight.loss != null && run.hasArrived(flight)) continue;
+            byReceiver.merge(flight.to(), flight,
+                    (first, next) -> !isLost(first) && isLost(next) ? next : first);
+        }
+        return byReceiver.values().stream();
+    }
+
+    private boolean isLost(Flight flight) {
+        return flight.loss != null && flight.end.index < story.end;
     }
 
     private Stream<Step> ends(Flight flight) {
@@ -93,7 +115,8 @@ final class FailureLanes implements StillFigure {
     }
 
     private boolean hasEnded(Flight flight) {
-        return flight.end != null && flight.end.index <= story.steps.getLast().index;
+        return isLost(flight)
+                || flight.end != null && flight.end.index <= story.steps.getLast().index;
     }
 
     /** There is half a place before the first step, and a whole one after the last. */
@@ -117,19 +140,19 @@ final class FailureLanes implements StillFigure {
         return new Place(step.event == null ? 0 : at(step.event), nodes.indexOf(node));
     }
 
-    /** A fault of the network is put beside its tear, or else on the first lane. */
+    /** A fault of the network is put beside its tear, or else on no lane. */
     private Place place(Step step) {
         Place own = place(step, step.node());
-        return own.lane() != LaneChart.NONE ? own : new Place(own.at(), chart.tears.stream()
-                .filter(tear -> tear.from() == own.at()).mapToInt(LaneChart.Tear::wall).min().orElse(0));
+        return new Place(own.at(), step.kind() != Kind.CUT ? own.lane() : chart.tears.stream()
+                .filter(tear -> tear.from() == own.at())
+                .mapToInt(LaneChart.Tear::wall).min().orElse(LaneChart.NONE));
     }
 
     private void addRoles() {
         for (int i = 0; i < nodes.size(); i++) {
             LaneChart.Lane lane = chart.lanes.get(i);
-            String role = run.members.ownRole(nodes.get(i));
-            if (role.isEmpty()) continue;
-            chart.lanes.set(i, new LaneChart.Lane(lane.name() + " " + role, lane.body(), lane.tone()));
+            String name = (lane.name() + " " + run.members.ownRole(nodes.get(i))).strip();
+            chart.lanes.set(i, new LaneChart.Lane(name, lane.body(), lane.tone()));
         }
     }
 
@@ -138,15 +161,14 @@ final class FailureLanes implements StillFigure {
         Map<NodeId, Face> faces = new HashMap<>(run.first);
         Map<NodeId, String> words = new HashMap<>();
         Map<NodeId, Double> since = new HashMap<>();
-        for (Step step : run.steps.subList(0, story.steps.getLast().index + 1)) {
+        for (Step step : run.steps.subList(0, drawn.isEmpty() ? 0 : drawn.getLast().index + 1)) {
             if (step.after != null) faces.put(step.node(), step.after);
             int position = drawn.indexOf(step);
             for (NodeId node : position < 0 ? List.<NodeId>of() : nodes) {
-                Face face = faces.get(node);
-                String word = face.status() == Face.Status.UP ? face.word() : "";
+                String word = state(faces.get(node));
                 if (word.equals(words.get(node))) continue;
                 boolean isOwn = node.equals(step.node()) && step.changesCard()
-                        && !(step.before.word().equals(word) && step.before.status() == face.status());
+                        && !state(step.before).equals(word);
                 double now = isOwn ? at(position)
                         : position == 0 ? LaneChart.BEFORE : at(position - 0.5);
                 if (words.containsKey(node)) addState(node, words.get(node), since.get(node), now);
@@ -160,6 +182,10 @@ final class FailureLanes implements StillFigure {
         }
     }
 
+    private static String state(Face face) {
+        return face.status() == Face.Status.UP ? face.word() : "";
+    }
+
     private void addState(NodeId node, String word, double from, double to) {
         int look = word.isEmpty() ? 0 : run.palette.look(word);
         if (look == 0) return;
@@ -169,7 +195,7 @@ final class FailureLanes implements StillFigure {
     }
 
     private void addArrow(Flight flight, Troubles troubles) {
-        boolean isLost = hasEnded(flight) && flight.loss != null;
+        boolean isLost = isLost(flight), isCutOff = isLost && flight.loss == Loss.PARTITION;
         Place to = hasEnded(flight) ? place(flight.end, flight.to())
                 : new Place(at(drawn.indexOf(flight.start) + 0.5), nodes.indexOf(flight.to()));
         List<String> names = Stream.of(flight.label, Words.brief(flight.send.type()))
@@ -178,15 +204,16 @@ final class FailureLanes implements StillFigure {
         boolean isTold = story.steps.contains(flight.end) || flight.start == story.culprit;
         chart.arrows.add(new Arrow(place(flight.start, flight.from()), to,
                 isLost ? Fate.LOST : hasEnded(flight) ? Fate.ARRIVES : Fate.NEARS,
-                isLost ? troubles.wall(flight.end.event) : LaneChart.NONE,
+                isCutOff ? troubles.wall(flight.end.event) : LaneChart.NONE,
                 Arrows.ofLine(run, flight), run.members.isReply(flight), names,
                 isTold ? Weight.DECISIVE : Weight.ORDINARY, "", Map.of()));
     }
 
-    /** At its step if it has one, and otherwise where the story ends. */
+    /** At its step if it has one, and otherwise at the end of the lane that the check names. */
     private void addCallout() {
+        NodeId blamed = run.violation() == null ? null : run.violation().node();
         Place place = story.culprit != null ? place(story.culprit)
-                : new Place(at(drawn.size() - 0.3), place(story.steps.getLast()).lane());
+                : new Place(at(drawn.size() - 0.3), nodes.indexOf(blamed));
         chart.remarks.add(new Remark(place, Voice.of(true, true), story.callout, Weight.DECISIVE));
     }
 
@@ -213,8 +240,8 @@ final class FailureLanes implements StillFigure {
     }
 
     @Override public String words() {
-        return "The steps above, on a lane for each of " + Narrator.list(names()) + ". "
-                + story.callout + ".";
+        return "The steps above, with lanes for " + Narrator.list(names()) + ". What went wrong: "
+                + story.callout;
     }
 
     @Override public int width(int wish) {

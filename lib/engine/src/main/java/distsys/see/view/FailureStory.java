@@ -24,6 +24,8 @@ final class FailureStory {
     final Step culprit;
     /** What went wrong, without a final period. */
     final String callout;
+    /** The index of the first step of the run that comes after the failure. */
+    final int end;
     private final String ending;
 
     FailureStory(Playback run, Evidence evidence) {
@@ -31,7 +33,8 @@ final class FailureStory {
         var leadUp = new LeadUp(run, evidence);
         List<Effects> chosen = leadUp.chosen();
         steps = chosen.stream().map(one -> one.step).toList();
-        var words = new StepText(run, steps, leadUp.steps.size(), evidence.inherited());
+        end = leadUp.steps.size();
+        var words = new StepText(run, steps, end, evidence.inherited());
         for (Effects one : chosen) {
             String sentence = words.sentence(one) + (evidence.isAtEvent() ? "" : repetitions(one, leadUp.steps));
             entries.add(new Entry(one, run.trace.isExplored() ? "" : words.time(one.step.time), sentence, words.detail(one),

@@ -3,7 +3,8 @@
  * ({@code live/view.js}) only swaps pieces and moves messages along their curves.
  *
  * <p>A {@link distsys.see.view.View} is a trace and a {@link distsys.see.view.Description}, whose gaps {@code CardPlan} fills by guessing.
- * {@code Playback} reads the trace as steps, and {@code Narrator} gives them sentences and a pace. From there two pictures are made:
+ * {@code Playback} reads the trace as steps, and {@code Narrator} gives them sentences and a pace. From there two pictures are made, unless
+ * it is a failed check, whose still is {@code FailureLanes}:
  *
  * <ul>
  *   <li>the animation: {@code Seating} places nodes and cards on a {@code Stage}, and {@code Film} packs it all for the script;
