@@ -5,6 +5,7 @@ import distsys.see.Shown;
 import distsys.see.canvas.Sheet;
 import distsys.see.canvas.StackedPng;
 import distsys.see.html.HtmlCard;
+import distsys.see.html.Scripts;
 import distsys.see.text.Hash;
 import distsys.see.text.Markup;
 import java.nio.charset.StandardCharsets;
@@ -85,7 +86,8 @@ record RuleCard(int rule, List<Line> lines, Side off, Side on, String difference
             card.add("<label><input type=\"radio\" name=\"side\" data-lm-suppress-shortcuts=\"true\" value=\"" + side + "\""
                     + (side.equals("both") ? " checked>Both" : ">Rule " + side) + "</label>");
         }
-        return card.add("</div></form><div class=\"dr-sides\">" + pane("off", off, withPictures) + pane("on", on, withPictures) + "</div>")
+        String sides = Scripts.sharing(pane("off", off, withPictures) + pane("on", on, withPictures));
+        return card.add("</div></form><div class=\"dr-sides\">" + sides + "</div>")
                 .add("<style>" + Sheet.resource("live/rule.css").replaceAll("(?s)/\\*.*?\\*/|\n", "") + "</style>").html();
     }
 
@@ -100,7 +102,8 @@ record RuleCard(int rule, List<Line> lines, Side off, Side on, String difference
     @Override public byte[] png() {
         var parts = List.of(part("Rule off", off), part("Rule on", on));
         if (parts.stream().allMatch(part -> part.png() == null)) return null;
-        return StackedPng.of(title(), subtitle() + " The line: " + code(" "), parts);
+        // Beside a large page, an output has no room for a PNG at twice its size.
+        return StackedPng.of(title(), subtitle() + " The line: " + code(" "), parts, html().length() <= MOST_BYTES / 2 ? 2 : 1);
     }
 
     @Override public String toString() {

@@ -143,7 +143,8 @@ public final class PixelCanvas implements Canvas {
     @Override public void haloed(String look, int x, int y, String text) {
         Shape outline = outline(look, x, y, text);
         use(new Color(Tokens.rgb("paper")));
-        g.setStroke(new BasicStroke(4, BasicStroke.CAP_ROUND, BasicStroke.JOIN_ROUND));
+        // Round joins are slower, and look the same behind letters.
+        g.setStroke(new BasicStroke(4, BasicStroke.CAP_BUTT, BasicStroke.JOIN_BEVEL));
         g.draw(outline);
         use(color(rule(look).get("fill")));
         g.fill(outline);

@@ -21,9 +21,10 @@ public final class StackedPng {
 
     private StackedPng() {}
 
-    public static byte[] of(String title, String subtitle, List<Part> parts) {
+    /** @param scale the PNG's pixels for each one of the picture's width */
+    public static byte[] of(String title, String subtitle, List<Part> parts, int scale) {
         List<BufferedImage> images = parts.stream().map(StackedPng::read).toList();
-        return Png.dense(Canvas.WIDTH, TOP + images.stream().mapToInt(image -> HEADING + height(image)).sum(), g -> {
+        return Png.dense(Canvas.WIDTH, TOP + images.stream().mapToInt(image -> HEADING + height(image)).sum(), scale, g -> {
             var inks = new HashSet<Integer>();
             inks.addAll(PixelCanvas.paint(g, SHEET, canvas -> {
                 canvas.text("title", Canvas.MARGIN, 38, SHEET.fit("title", title, TEXT));

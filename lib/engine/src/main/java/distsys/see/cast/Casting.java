@@ -53,10 +53,10 @@ public final class Casting {
             hints.followed().forEach(this::identify);
             return;
         }
-        // Ann and Bob keep their colours from one picture to the next, also as "bob" or "Bob2".
+        // Ann and Bob keep their colours from one picture to the next, even as "bob" or "Bob2".
         for (int i = 0; i < Names.FIRST.size(); i++) {
             for (String name : people) {
-                if (!Names.FIRST.get(i).equalsIgnoreCase(name.replaceFirst("\\d+$", ""))) continue;
+                if (!Names.FIRST.get(i).equalsIgnoreCase(name.replaceFirst("\\d+$|,.*", ""))) continue;
                 identities.put(name, Tone.IDENTITIES.get(i));
             }
         }

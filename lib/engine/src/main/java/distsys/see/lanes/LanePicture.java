@@ -27,7 +27,7 @@ public final class LanePicture {
         int lanes = at.chart.lanes.size();
         int first = at.isTall ? -LanePainter.headHeight(at) : at.chart.cut.isEmpty() ? -24 : -32;
         int last = at.isTall ? at.stop : lanes == 0 ? 0 : at.edge(lanes - 1, 1);
-        if (!at.isTall && lanes > 0) last = Math.max(last + 6, at.across(lanes - 1) - first - 4);
+        if (!at.isTall && lanes > 0) last = Math.max(last + 10, at.across(lanes - 1) - first - 4);
         ceiling = words.boxes().mapToInt(box -> box.y() - 3).reduce(first, Math::min);
         floor = words.boxes().mapToInt(box -> box.y() + box.height() + 2).reduce(last, Math::max);
     }

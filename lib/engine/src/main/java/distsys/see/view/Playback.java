@@ -62,6 +62,7 @@ final class Playback {
     private final Map<Long, Flight> sends = new HashMap<>();
     private final Set<Long> delivered = new HashSet<>();
     private final MessageName.Counter counter = new MessageName.Counter();
+    private final Step violation;
     private List<Stage> stages;
 
     /** Reads the events at the positions from {@code begin} up to {@code end}, which is excluded. */
@@ -90,6 +91,8 @@ final class Playback {
             for (Description.Mark mark : List.copyOf(marks)) if (mark.event().test(e) && marks.remove(mark)) mark(steps.getLast(), mark);
         }
         timers.removeIf(timer -> timer.end == timer.start);
+        violation = steps.stream().filter(step -> step.mark != null && step.mark.violation()).findFirst()
+                .or(() -> steps.stream().filter(step -> step.kind() == Kind.FAIL).findFirst()).orElse(null);
         palette = palette();
         new Narrator(this).tell();
     }
@@ -265,7 +268,6 @@ final class Playback {
 
     /** The step at which something goes wrong, or null. */
     Step violation() {
-        return steps.stream().filter(step -> step.mark != null && step.mark.violation()).findFirst()
-                .or(() -> steps.stream().filter(step -> step.kind() == Kind.FAIL).findFirst()).orElse(null);
+        return violation;
     }
 }

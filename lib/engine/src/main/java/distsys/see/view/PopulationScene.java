@@ -186,7 +186,7 @@ public final class PopulationScene implements Scene {
             String words = (names.isEmpty() ? "" : SHEET.fit("word", names.get(run), 130) + ": ") + Plural.number(left(run, frame));
             int length = SHEET.width("word", words);
             boolean isAfter = cursor + 8 + length <= to && (base < lowest - 6 || cursor - 8 - length < start);
-            canvas.open("t", run == runs.size() - 1 ? "wait" : Canvas.NO_TONE, 0, 0, Map.of());
+            canvas.open("t", run == runs.size() - 1 ? "id2" : Canvas.NO_TONE, 0, 0, Map.of());
             canvas.circle("word", cursor, at, 4);
             canvas.haloed("word", isAfter ? cursor + 8 : Math.max(from, cursor - 12 - length), base, words);
             canvas.close();
