@@ -62,6 +62,7 @@ test.describe('on a phone', () => {
     await expect(page.locator('html')).not.toHaveClass(/unread/);
     const [events, vectors] = ['#13 comes', 'A vector counts'].map((hasText) => page.locator('.ds-trace', { hasText }));
     await events.getByRole('slider').scrollIntoViewIfNeeded();
+    await events.evaluate((card) => card.scrollIntoView({ block: 'center' }));
     for (const hasText of [/^#13$/, /^#24$/]) await expectSeen(events.locator(':is(.speech, .callout) text', { hasText }));
     await vectors.getByRole('slider').scrollIntoViewIfNeeded();
     await expect(vectors.locator('.e.f'), 'c2 is in the future').toHaveCount(1);

@@ -61,7 +61,8 @@ for (const [name, options] of DISPLAYS) {
     test.use(options);
     test('the beliefs fit and are accessible', async ({ page }) => {
       await open(page, 'beliefs-crash');
-      for (const summary of await page.locator('summary').all()) await summary.click();
+      await page.getByRole('button', { name: 'Inspect' }).click();
+      for (const summary of await page.locator('.ds-inspect details > summary').all()) await summary.click();
       await expectNoOverflow(page);
       await expectNoViolations(page);
     });

@@ -13,7 +13,7 @@ import distsys.outage.Monitor.Line;
 import distsys.outage.Scenario;
 import distsys.outage.Shift;
 import distsys.outage.Site;
-import distsys.see.text.Palette;
+import distsys.see.canvas.Palette;
 import distsys.see.text.Words;
 import java.util.List;
 import java.util.stream.LongStream;

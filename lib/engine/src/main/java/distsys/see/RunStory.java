@@ -2,13 +2,13 @@ package distsys.see;
 
 import distsys.model.Copyable;
 import distsys.model.NodeId;
+import distsys.see.canvas.Palette;
 import distsys.see.cast.Hints;
 import distsys.see.story.Story;
 import distsys.see.story.StoryOptions;
 import distsys.see.text.Fields;
 import distsys.see.text.Log;
 import distsys.see.text.Note;
-import distsys.see.text.Palette;
 import distsys.see.text.Spelling;
 import distsys.see.text.Value;
 import distsys.see.text.Words;

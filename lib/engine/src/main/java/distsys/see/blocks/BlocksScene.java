@@ -227,7 +227,8 @@ public final class BlocksScene implements Scene {
         canvas.open("t", remark.tone(), 0, 0, Map.of());
         bracket(canvas, left + 1, right - 3, y + 4, y - 2);
         String sign = remark.tone().equals("done") ? "ok" : remark.tone().equals("wait") ? "?" : "×";
-        for (String line : SHEET.wrap("word", right - left < 60 ? sign : remark.words(), Math.max(54, right - left - 6), lines).split("\n")) {
+        String words = right - left < 60 ? sign : remark.words();
+        for (String line : SHEET.wrap("word", words, Math.max(54, right - left - 6), lines).split("\n")) {
             baseline += LINE;
             canvas.text("word-mid", (left + right) / 2 - 1, baseline, line);
         }

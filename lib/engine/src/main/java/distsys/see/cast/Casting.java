@@ -2,8 +2,8 @@ package distsys.see.cast;
 
 import distsys.model.NodeId;
 import distsys.see.canvas.Icon;
+import distsys.see.canvas.Palette;
 import distsys.see.canvas.Tone;
-import distsys.see.text.Palette;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Trace;

@@ -2,6 +2,7 @@ package distsys.see.play;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import distsys.see.canvas.Icon;
+import distsys.see.canvas.Palette;
 import distsys.see.canvas.Sheet;
 import distsys.see.canvas.Tokens;
 import distsys.see.cast.Casting;
@@ -12,7 +13,6 @@ import distsys.see.spacetime.Page;
 import distsys.see.text.Hash;
 import distsys.see.text.Json;
 import distsys.see.text.Markup;
-import distsys.see.text.Palette;
 import distsys.trace.Packed;
 import distsys.trace.Plural;
 import java.nio.charset.StandardCharsets;

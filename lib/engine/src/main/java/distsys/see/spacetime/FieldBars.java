@@ -1,11 +1,11 @@
 package distsys.see.spacetime;
 
 import distsys.model.NodeId;
+import distsys.see.canvas.Palette;
 import distsys.see.canvas.Tone;
 import distsys.see.lanes.LaneChart;
 import distsys.see.lanes.LaneChart.Bar;
 import distsys.see.lanes.LaneChart.Style;
-import distsys.see.text.Palette;
 import distsys.see.text.Words;
 import distsys.trace.Event;
 import distsys.trace.Kind;

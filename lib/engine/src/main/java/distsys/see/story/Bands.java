@@ -1,8 +1,8 @@
 package distsys.see.story;
 
 import distsys.model.NodeId;
+import distsys.see.canvas.Palette;
 import distsys.see.text.Fields;
-import distsys.see.text.Palette;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Trace;

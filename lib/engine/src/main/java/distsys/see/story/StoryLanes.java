@@ -2,6 +2,7 @@ package distsys.see.story;
 
 import distsys.model.NodeId;
 import distsys.see.canvas.Icon;
+import distsys.see.canvas.Palette;
 import distsys.see.canvas.Sheet;
 import distsys.see.canvas.Tone;
 import distsys.see.cast.CastRun;
@@ -21,7 +22,6 @@ import distsys.see.story.Scenes.Way;
 import distsys.see.text.Cut;
 import distsys.see.text.Lines;
 import distsys.see.text.Note;
-import distsys.see.text.Palette;
 import distsys.see.text.Scale;
 import distsys.see.text.Words;
 import distsys.trace.Event;

@@ -2,13 +2,13 @@ package distsys.see.story;
 
 import distsys.model.NodeId;
 import distsys.see.canvas.Canvas;
+import distsys.see.canvas.Palette;
 import distsys.see.canvas.Route.Point;
 import distsys.see.canvas.Sheet;
 import distsys.see.canvas.Tone;
 import distsys.see.cast.Cast;
 import distsys.see.html.Sizes;
 import distsys.see.text.Fields;
-import distsys.see.text.Palette;
 import distsys.see.text.Words;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package distsys.see.timeline;
 
 import distsys.see.canvas.Icon;
+import distsys.see.canvas.Palette;
 import distsys.see.canvas.Tone;
 import distsys.see.cast.Casting;
 import distsys.see.lanes.LaneChart;
 import distsys.see.lanes.LaneChart.Style;
-import distsys.see.text.Palette;
 import distsys.see.timeline.Intervals.Bar;
 import distsys.see.timeline.Intervals.Sort;
 import java.util.List;

@@ -1,6 +1,7 @@
 package distsys.see.timeline;
 
 import distsys.model.NodeId;
+import distsys.see.canvas.Palette;
 import distsys.see.canvas.Tone;
 import distsys.see.cast.Casting;
 import distsys.see.lanes.LaneChart;
@@ -9,7 +10,6 @@ import distsys.see.lanes.LaneScene;
 import distsys.see.lanes.Troubles;
 import distsys.see.text.Down;
 import distsys.see.text.Lines;
-import distsys.see.text.Palette;
 import distsys.see.text.Scale;
 import distsys.see.text.Words;
 import distsys.trace.Span;

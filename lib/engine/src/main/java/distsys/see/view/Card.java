@@ -6,9 +6,9 @@ import static distsys.see.view.Piece.STRIP;
 
 import distsys.model.NodeId;
 import distsys.see.canvas.Canvas;
+import distsys.see.canvas.Palette;
 import distsys.see.canvas.Tone;
 import distsys.see.cast.Casting;
-import distsys.see.text.Palette;
 import distsys.see.view.Face.Status;
 import distsys.see.view.Piece.Align;
 import java.util.ArrayList;

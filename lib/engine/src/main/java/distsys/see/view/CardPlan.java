@@ -1,10 +1,10 @@
 package distsys.see.view;
 
 import distsys.model.NodeId;
+import distsys.see.canvas.Palette;
 import distsys.see.cast.Casting;
 import distsys.see.text.Fields;
 import distsys.see.text.Log;
-import distsys.see.text.Palette;
 import distsys.see.text.Value;
 import distsys.see.text.Words;
 import distsys.see.view.Description.LogStrip;

@@ -4,11 +4,11 @@ import static distsys.see.text.Json.columns;
 
 import distsys.model.NodeId;
 import distsys.see.canvas.Icon;
+import distsys.see.canvas.Palette;
 import distsys.see.canvas.SvgCanvas;
 import distsys.see.canvas.Tone;
 import distsys.see.text.Json;
 import distsys.see.text.Json.Index;
-import distsys.see.text.Palette;
 import distsys.see.text.Words;
 import distsys.trace.Event;
 import distsys.trace.Kind;

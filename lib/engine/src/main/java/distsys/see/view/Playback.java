@@ -2,8 +2,8 @@ package distsys.see.view;
 
 import distsys.model.NodeId;
 import distsys.run.MessageName;
+import distsys.see.canvas.Palette;
 import distsys.see.text.Handlers;
-import distsys.see.text.Palette;
 import distsys.see.text.Value;
 import distsys.see.text.Words;
 import distsys.see.view.Face.Status;

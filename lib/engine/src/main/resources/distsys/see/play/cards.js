@@ -52,7 +52,7 @@ function drawCards(table, before, now, offers, play) {
           return button(face, () => play(turn), {"aria-label": `${face.textContent}: ${name}`, "data-move": turn.event});
         });
     });
-    return part("div", `card ${card.color}`, part("div", "head", nameOf(name, node, card.status), " ", make("span", {}, card.status)), ...rows,
-      part("div", "actions", ...buttons));
+    const head = part("div", "head", nameOf(name, node, card.status), " ", make("span", {}, card.status));
+    return part("div", `card ${card.color}`, head, ...rows, part("div", "actions", ...buttons));
   });
 }

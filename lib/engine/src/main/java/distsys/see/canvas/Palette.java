@@ -1,7 +1,6 @@
-package distsys.see.text;
+package distsys.see.canvas;
 
-import distsys.see.canvas.Icon;
-import distsys.see.canvas.Tone;
+import distsys.see.text.Words;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
