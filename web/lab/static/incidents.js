@@ -1,8 +1,10 @@
 // What an incident's console and verdict need from a notebook. On a lesson's page, web/page/incident.js does this.
 
 // The status strip sticks to the nearest ancestor that can scroll, which has to be the notebook.
-const CSS = `.jp-Cell:has(.ds-console),
-.jp-Cell :is(.lm-Widget, .jp-OutputArea-output):has(.ds-console) { overflow: visible !important; }
+// An animation announces each console: with :has() on the cells, a picture that plays would restyle its whole cell for each frame.
+const CSS = `.distsys-around-console { overflow: visible !important; }
+@keyframes distsys-console {}
+.jp-Cell .ds-console { animation: distsys-console 1ms; }
 .jp-Cell .ds-console .ds-decide { position: sticky; bottom: 0; }`;
 const RECORD = /record\(\) \{\s*return (".*");/;
 /** The lesson's own class, whose one method only throws. */
@@ -33,9 +35,17 @@ async function offerChallenge(button, panel) {
   status.textContent = `${isCopied ? 'Copied' : 'Send this to your colleague'}: ${words}`;
 }
 
+function letStick({ animationName, target }) {
+  if (animationName !== 'distsys-console') return;
+  for (let node = target; node?.closest('.jp-Cell'); node = node.parentElement) {
+    if (node.matches('.lm-Widget, .jp-OutputArea-output')) node.classList.add('distsys-around-console');
+  }
+}
+
 /** `tracker` is an INotebookTracker. */
 export function supportIncidents(tracker) {
   document.head.append(Object.assign(document.createElement('style'), { textContent: CSS }));
+  addEventListener('animationstart', letStick);
   addEventListener('click', ({ target }) => {
     const button = target.closest?.('button[data-repair], button[data-challenge]');
     const panel = button && tracker.find((one) => one.node.contains(button));

@@ -60,7 +60,10 @@ class TopicFailuresTest {
     @Test void aFailureHasItsLessonsPicture() {
         assertShows("14-detector", "ZeroGaps", "The heartbeats, and your detector");
         assertShows("30-anti-entropy", "TakesAll", "means version number 3");
-        assertShows("31-belief", "Resigned", "What the nodes believed");
+    }
+
+    @Test void anyOtherFailureHasItsStepsOnLanes() {
+        assertShows("31-belief", "Resigned", "The steps above, with lanes for");
     }
 
     private static void assertShows(String id, String mutant, String text) {

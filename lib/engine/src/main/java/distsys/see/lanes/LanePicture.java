@@ -25,7 +25,9 @@ public final class LanePicture {
         this.words = words;
         at = words.at;
         int lanes = at.chart.lanes.size();
-        int first = at.isTall ? -LanePainter.headHeight(at) : at.chart.cut.isEmpty() ? -24 : -32;
+        // A state at the end of the first lane has a line above it.
+        boolean needsMore = !at.chart.cut.isEmpty() || at.right > at.stop;
+        int first = at.isTall ? -LanePainter.headHeight(at) : needsMore ? -32 : -24;
         int last = at.isTall ? at.stop : lanes == 0 ? 0 : at.edge(lanes - 1, 1);
         if (!at.isTall && lanes > 0) last = Math.max(last + 10, at.across(lanes - 1) - first - 4);
         ceiling = words.boxes().mapToInt(box -> box.y() - 3).reduce(first, Math::min);

@@ -13,6 +13,12 @@ function playerIcon(name) {
   return svg;
 }
 
+/** A card that was saved before the dark theme is white, and its style sheet reaches ours too. */
+function stayLightBesideOldCards(element) {
+  if (!document.querySelector('.tex2jax_ignore[style*="color-scheme:light;"]')) return;
+  element.closest(".tex2jax_ignore")?.style.setProperty("color-scheme", "light");
+}
+
 /** A text in which the words that have a colour are wrapped in spans. */
 function coloured(text, colours) {
   const names = Object.keys(colours).map(name => name.replace(/[\\^$.*+?()[\]{}|/]/g, "\\$&"));
@@ -179,6 +185,7 @@ function Player({name, seek, next, pace, play, inspect, colours = {}}) {
   });
   new ResizeObserver(() => requestAnimationFrame(() => {
     if (rail.clientWidth !== width) arrange();
+    stayLightBesideOldCards(element);
   })).observe(rail);
 
   if (inspect) {
