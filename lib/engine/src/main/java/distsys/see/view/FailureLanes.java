@@ -107,7 +107,7 @@ final class FailureLanes implements StillFigure {
     }
 
     private boolean isLost(Flight flight) {
-        return flight.loss != null && flight.end.index < story.end;
+        return flight.loss != null && hasEnded(flight);
     }
 
     private Stream<Step> ends(Flight flight) {
@@ -115,8 +115,7 @@ final class FailureLanes implements StillFigure {
     }
 
     private boolean hasEnded(Flight flight) {
-        return isLost(flight)
-                || flight.end != null && flight.end.index <= story.steps.getLast().index;
+        return flight.end != null && flight.end.index < story.end;
     }
 
     /** There is half a place before the first step, and a whole one after the last. */
@@ -211,7 +210,8 @@ final class FailureLanes implements StillFigure {
 
     /** At its step if it has one, and otherwise at the end of the lane that the check names. */
     private void addCallout() {
-        NodeId blamed = run.violation() == null ? null : run.violation().node();
+        // For a missed deadline, the violation is only the last step of any node.
+        NodeId blamed = story.isOverdue || run.violation() == null ? null : run.violation().node();
         Place place = story.culprit != null ? place(story.culprit)
                 : new Place(at(drawn.size() - 0.3), nodes.indexOf(blamed));
         chart.remarks.add(new Remark(place, Voice.of(true, true), story.callout, Weight.DECISIVE));

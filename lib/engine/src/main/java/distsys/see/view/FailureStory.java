@@ -26,6 +26,7 @@ final class FailureStory {
     final String callout;
     /** The index of the first step of the run that comes after the failure. */
     final int end;
+    final boolean isOverdue;
     private final String ending;
 
     FailureStory(Playback run, Evidence evidence) {
@@ -34,6 +35,7 @@ final class FailureStory {
         List<Effects> chosen = leadUp.chosen();
         steps = chosen.stream().map(one -> one.step).toList();
         end = leadUp.steps.size();
+        isOverdue = evidence.overdue() != null;
         var words = new StepText(run, steps, end, evidence.inherited());
         for (Effects one : chosen) {
             String sentence = words.sentence(one) + (evidence.isAtEvent() ? "" : repetitions(one, leadUp.steps));
@@ -42,7 +44,7 @@ final class FailureStory {
         }
         ending = ending(evidence, words);
         culprit = steps.stream().filter(step -> evidence.isAtEvent() && step == run.violation()).findAny().orElse(null);
-        callout = (evidence.overdue() != null ? evidence.overdue().missing() : hasThrown(evidence) ? ending : evidence.headline())
+        callout = (isOverdue ? evidence.overdue().missing() : hasThrown(evidence) ? ending : evidence.headline())
                 .replaceFirst("[.:]$", "");
     }
 
