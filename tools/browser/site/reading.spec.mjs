@@ -63,7 +63,10 @@ test.describe('on a phone', () => {
     const [events, vectors] = ['#13 comes', 'A vector counts'].map((hasText) => page.locator('.ds-trace', { hasText }));
     await events.getByRole('slider').scrollIntoViewIfNeeded();
     await events.evaluate((card) => card.scrollIntoView({ block: 'center' }));
-    for (const hasText of [/^#13$/, /^#24$/]) await expectSeen(events.locator(':is(.speech, .callout) text', { hasText }));
+    // Clicks pass through a bubble, so expectSeen cannot find it.
+    for (const hasText of [/^#13$/, /^#24$/]) {
+      await expect(events.locator(':is(.speech, .callout) text', { hasText })).toBeInViewport({ ratio: 1 });
+    }
     await vectors.getByRole('slider').scrollIntoViewIfNeeded();
     await expect(vectors.locator('.e.f'), 'c2 is in the future').toHaveCount(1);
     await expect(vectors.locator('.m.p'), 'the message from a1 is in the past').toHaveCount(1);
