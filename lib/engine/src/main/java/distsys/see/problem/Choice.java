@@ -59,6 +59,10 @@ public final class Choice extends Part {
         return isSingle ? "Choose one." : "Choose all that apply, if any.";
     }
 
+    @Override int weight() {
+        return isSingle ? 1 : 2;
+    }
+
     @Override void describe(ObjectNode part) {
         options.stream().map(Option::reason).forEach(part.put("form", isSingle ? "one" : "all").putArray("reasons")::add);
     }

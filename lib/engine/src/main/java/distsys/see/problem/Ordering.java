@@ -121,6 +121,10 @@ public final class Ordering extends Part {
         return answer().size() < steps.size() ? "Number the steps that you need, each at most once." : "Number all the steps, in order.";
     }
 
+    @Override int weight() {
+        return 4;
+    }
+
     @Override void describe(ObjectNode part) {
         // Many orders share an objection, so each is written once. The first, which is empty, stands for a solution.
         List<String> reasons = Stream.concat(Stream.of(""), endings.values().stream().map(Verdict::objection)).distinct().toList();

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /** One question of a problem, with its answer and the reasons against other answers. All texts are plain text. */
-public abstract sealed class Part permits Choice, Typed, Ordering {
+public abstract sealed class Part permits Choice, Typed, Ordering, Argued {
 
     private final String question;
 
@@ -27,6 +27,11 @@ public abstract sealed class Part permits Choice, Typed, Ordering {
 
     /** Adds what {@code problem/marking.js} needs for this form of answer. */
     abstract void describe(ObjectNode part);
+
+    /** Its share of a problem's points, relative to the other parts. */
+    int weight() {
+        return 2;
+    }
 
     String answerText() {
         return answer().isEmpty() ? "none" : String.join("; ", answer());

@@ -21,6 +21,11 @@ public final class Problem {
         return show(new Figure("<p style=\"margin:8px 0\">" + xml(text) + "</p>", text));
     }
 
+    /** Adds a paragraph that begins with a few words in bold. */
+    public Problem tell(String lead, String text) {
+        return show(new Figure("<p style=\"margin:8px 0\"><b>" + xml(lead) + "</b> " + xml(text) + "</p>", lead + " " + text));
+    }
+
     /** Adds a figure to the situation. */
     public Problem show(Figure figure) {
         situation.add(figure);

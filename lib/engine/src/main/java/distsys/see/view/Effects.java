@@ -43,7 +43,7 @@ final class Effects {
         for (Effects one : all) {
             byEvent.put(one.step.event == null ? Long.MIN_VALUE : one.step.event.seq(), one);
             one.isOfAnswer = one.step.node() != null && one.step.kind().runsHandler()
-                    && run.members.className(one.step.node()).equals(evidence.answer());
+                    && (evidence.answer().equals(Evidence.EVERY_NODE) || run.members.className(one.step.node()).equals(evidence.answer()));
         }
         // This one takes whatever follows the part that is shown.
         byEvent.put(run.shown.getLast().seq() + 1, new Effects(null));

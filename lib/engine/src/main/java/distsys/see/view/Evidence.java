@@ -7,7 +7,7 @@ import java.util.Set;
 /**
  * What a check knows about a failure, beyond the trace.
  *
- * @param answer    the simple name of the learner's class
+ * @param answer    the simple name of the learner's class, or {@link #EVERY_NODE}
  * @param inherited the names of the fields that it has from the library
  * @param headline  what went wrong
  * @param isAtEvent whether it went wrong at the view's violation; otherwise that is only the last chance that a node had
@@ -17,6 +17,9 @@ import java.util.Set;
  */
 public record Evidence(String answer, Set<String> inherited, String headline, boolean isAtEvent, Map<Long, String> causes,
                        Overdue overdue, List<Call> calls) {
+
+    /** As the answer: the steps of all nodes are told in full. */
+    public static final String EVERY_NODE = "*";
 
     /**
      * A stretch of time in which something should have happened.

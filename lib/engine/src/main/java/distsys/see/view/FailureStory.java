@@ -27,7 +27,7 @@ final class FailureStory {
     /** The index of the first step of the run that comes after the failure. */
     final int end;
     final boolean isOverdue;
-    private final String ending;
+    final String ending;
 
     FailureStory(Playback run, Evidence evidence) {
         this.run = run;

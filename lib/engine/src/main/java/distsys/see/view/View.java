@@ -20,6 +20,7 @@ import distsys.trace.Plural;
 import distsys.trace.Times;
 import distsys.trace.Trace;
 import java.util.List;
+import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 
 /** A trace with its description, as text, as a page and as a PNG. Not safe for use by several threads. */
@@ -98,6 +99,16 @@ public final class View {
     /** Those steps as plain text; empty if there are none. */
     public String storyText() {
         return story() == null ? "" : story.text();
+    }
+
+    /**
+     * Those steps and their lanes, for paper. It must be {@linkplain #explaining explaining} a failure.
+     *
+     * @param width    in pixels
+     * @param isMarked is given the number of each step's event
+     */
+    public PrintedRun printed(int width, LongPredicate isMarked) {
+        return PrintedRun.of(story(), width, isMarked);
     }
 
     /** It is told from the whole run, even if that has too many events for the film, or too many nodes to draw. */

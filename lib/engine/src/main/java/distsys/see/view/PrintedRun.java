@@ -1,0 +1,87 @@
+package distsys.see.view;
+
+import static distsys.see.text.Markup.xml;
+
+import distsys.see.canvas.SvgCanvas;
+import distsys.see.canvas.Tokens;
+import distsys.see.html.Sizes;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The story of a failure for paper: numbered steps, and the same steps on lanes. It holds only
+ * text, and shows its drawing as an image, so it is safe to take one from another process.
+ *
+ * @param ending what went wrong
+ * @param svg    a whole document; empty if there is no drawing
+ */
+public record PrintedRun(List<Line> lines, String ending, String svg) {
+
+    /**
+     * One step.
+     *
+     * @param time   empty in a run of the explorer
+     * @param detail what the step changed
+     */
+    public record Line(String time, String sentence, String detail, boolean isMarked) {}
+
+    /** The check's remarks are left out: they speak to the author of a wrong answer. */
+    static PrintedRun of(FailureStory story, int wish, LongPredicate isMarked) {
+        List<Line> lines = story.entries.stream()
+                .map(entry -> new Line(entry.time(), entry.sentence(), withoutTimers(entry),
+                        entry.effects().step.event != null
+                                && isMarked.test(entry.effects().step.event.seq())))
+                .toList();
+        if (lines.isEmpty()) return new PrintedRun(lines, story.ending, "");
+        var lanes = new FailureLanes(story);
+        var canvas = new SvgCanvas(lanes.sheet()).keepingWidths();
+        int height = lanes.draw(canvas, wish, 0);
+        return new PrintedRun(lines, story.ending,
+                canvas.themed(Sizes.LEFT, lanes.width(wish), height, "", ""));
+    }
+
+    /** Timers matter for safety only when they fire, which is a step of its own. */
+    private static String withoutTimers(FailureStory.Entry entry) {
+        return Stream.of(entry.detail().split(" · "))
+                .filter(part -> !part.matches("(set|canceled) timer .*|sent nothing"))
+                .collect(Collectors.joining(" · "));
+    }
+
+    /** The steps, one per line. */
+    public String text() {
+        return IntStream.range(0, lines.size())
+                .mapToObj(at -> at + 1 + ". " + timed(lines.get(at))
+                        + (lines.get(at).detail().isEmpty() ? ""
+                                : " [" + lines.get(at).detail() + "]"))
+                .collect(Collectors.joining("\n", "", "\n✗ " + ending));
+    }
+
+    /** The steps, with the marked ones in bold, and then the drawing. Its styles are inline. */
+    public String html() {
+        String steps = lines.stream().map(PrintedRun::item).collect(Collectors.joining());
+        // Not base64, which would hide from a deck's compression what its drawings have in common.
+        String address = URLEncoder.encode(svg, StandardCharsets.UTF_8).replace("+", "%20");
+        return "<ol style=\"margin:4px 0;padding-left:26px\">" + steps + "</ol>"
+                + "<p style=\"margin:4px 0;font-weight:600\">✗ " + xml(ending) + "</p>"
+                + (svg.isEmpty() ? "" : "<img class=\"ds-run\" alt=\"The same steps, on one lane "
+                        + "for each node\" style=\"display:block;max-width:100%\" "
+                        + "src=\"data:image/svg+xml," + address + "\">");
+    }
+
+    private static String item(Line line) {
+        String sentence = xml(timed(line));
+        return "<li>" + (line.isMarked() ? "<b>★ " + sentence + "</b>" : sentence)
+                + (line.detail().isEmpty() ? "" : " <small style=\"color:" + Tokens.MUTED + "\">"
+                        + xml(line.detail()) + "</small>")
+                + "</li>";
+    }
+
+    private static String timed(Line line) {
+        return line.time().isEmpty() ? line.sentence() : line.time() + ": " + line.sentence();
+    }
+}
