@@ -9,26 +9,31 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/** Lesson 13's duplicate filter (Birrell and Nelson, 1984, section 3.2), and what it may forget. */
+/**
+ * Lesson 13's duplicate filter (Birrell and Nelson, 1984, section 3.2): what it may forget, and
+ * what a refusal proves.
+ */
 final class RequestFilter {
 
-    record Pay(int number) {}
+    record Pay(int number, String payee) {}
     record Paid(int number) {}
+    record Busy(int number) {}
     record Timeout() {}
 
     private static final Baseline FILTER = new Baseline(
             "A client asks a bank to make payments, one after another.",
-            List.of("The client numbers its requests 1, 2, 3 and so on. It resends a request, "
-                            + "with the same number, until the reply to it arrives. Only then does "
-                            + "it send the next one.",
+            List.of("The client sends one request per payment, and numbers its requests 1, 2, 3 "
+                            + "and so on. It resends a request, with the same number, until a "
+                            + "response with that number arrives. Only then does it send the next "
+                            + "one. It ignores all other responses.",
                     "The bank remembers the number of every request that it has executed. It "
-                            + "executes a request unless it remembers its number, and it replies, "
-                            + "with that number, in either case."),
+                            + "executes a request unless it remembers its number. In either case, "
+                            + "it responds “paid”, with that number."),
             "Messages may be delayed, reordered, duplicated or lost. No node crashes.",
-            "No request is executed twice.");
+            "No payment is made twice.");
 
     static final class Payer extends Node<Object> {
-        private static final int REQUESTS = 2;
+        final List<String> unpaid = new ArrayList<>(List.of("Ann", "Bob"));
         int current = 1;
 
         @Override protected void start() {
@@ -37,17 +42,21 @@ final class RequestFilter {
 
         @Override protected void receive(NodeId from, Object message) {
             if (message instanceof Timeout) ask();
-            if (message instanceof Paid(int number) && number == current) onReply(from);
+            if (message instanceof Busy(int number) && number == current) nextRequest();
+            if (message instanceof Paid(int number) && number == current) {
+                unpaid.removeFirst();
+                nextRequest();
+            }
         }
 
-        private void onReply(NodeId bank) {
+        private void nextRequest() {
             cancel(new Timeout());
             current++;
-            if (current <= REQUESTS) ask();
+            if (!unpaid.isEmpty()) ask();
         }
 
         private void ask() {
-            broadcast(new Pay(current));
+            broadcast(new Pay(current, unpaid.getFirst()));
             after(ms(50), new Timeout());
         }
     }
@@ -55,15 +64,23 @@ final class RequestFilter {
     static class Teller extends Node<Object> {
         final TreeSet<Integer> remembered = new TreeSet<>();
         /** Only the claim reads it. */
-        final List<Integer> executed = new ArrayList<>();
+        final List<String> paid = new ArrayList<>();
 
         @Override protected void receive(NodeId from, Object message) {
-            if (!(message instanceof Pay(int number))) return;
+            if (!(message instanceof Pay(int number, String payee))) return;
             if (isNew(number)) {
-                executed.add(number);
+                if (refuses()) {
+                    send(from, new Busy(number));
+                    return;
+                }
+                paid.add(payee);
                 remember(number);
             }
             send(from, new Paid(number));
+        }
+
+        boolean refuses() {
+            return false;
         }
 
         boolean isNew(int number) {
@@ -75,6 +92,19 @@ final class RequestFilter {
         }
     }
 
+    static final class SometimesBusy extends Teller {
+        private static final int MOST_REFUSALS = 2;
+        int refusals;
+
+        /** Without a limit, the client's numbers, and so the states, would never end. */
+        @Override boolean refuses() {
+            if (refusals == MOST_REFUSALS || random().nextInt(2) == 0) return false;
+            refusals++;
+            return true;
+        }
+    }
+
+    /** The control of {@link HighestOnly}: it takes a late copy for a new request. */
     static class LatestOnly extends Teller {
         @Override void remember(int number) {
             remembered.clear();
@@ -90,34 +120,39 @@ final class RequestFilter {
 
     private RequestFilter() {}
 
-    static Variant latestOnly() {
-        return Variant.unsafe("latest-request", FILTER,
-                "The bank's table keeps growing. Since the client has only one request open at a "
-                        + "time, a colleague has the bank remember only the number of the request "
-                        + "that it executed last. The rest of rule 2 stays.",
-                "Request 1 has been executed twice.",
-                "The client has only one request open, but the network may still hold copies of "
-                        + "older ones. Once the bank has executed request 2, it takes a late copy "
-                        + "of request 1 for a new request.",
-                List.of("The network holds a second copy of a request, from a retry or a "
-                                + "duplication.",
-                        "The bank executes that request, and then the client's next one.",
-                        "The copy arrives after that, and is executed again."),
-                search(LatestOnly::new), search(Teller::new));
+    static Variant busyBank() {
+        return Variant.unsafe("busy-bank", FILTER,
+                "The bank is overloaded at times. A colleague lets it turn a request away, but "
+                        + "only if it does not remember the request’s number. The bank then "
+                        + "executes nothing, stores nothing, and responds “busy”, with that "
+                        + "number. Like any response, this closes the request by rule 1. Since "
+                        + "the payment was turned away, the client then submits it again as a "
+                        + "new request, with the next number.",
+                "Ann has been paid twice, by requests 1 and 2.",
+                "“Busy” proves only that the request had not been executed when one copy of it "
+                        + "arrived. The bank keeps no record of the refusal, so it can still "
+                        + "execute another copy. The client submits the same payment under a new "
+                        + "number, which the filter cannot connect with the old one.",
+                List.of("Two copies of one request reach the bank, from a retry or a duplication.",
+                        "The bank turns the first away, and executes the other.",
+                        "The client acts on “busy”, and the bank executes the same payment under "
+                                + "a new number as well."),
+                search(SometimesBusy::new), search(Teller::new));
     }
 
     static Variant highestOnly() {
         return Variant.safe("highest-request", FILTER,
-                "The bank's table keeps growing. A colleague has the bank remember only one "
+                "The bank’s table keeps growing. A colleague has the bank remember only one "
                         + "number, that of the request that it executed last, or 0 at first. It "
-                        + "executes a request only if the request's number is higher, and it "
-                        + "still replies in either case.",
-                "Executing a request raises the bank's number to that request's, and nothing ever "
+                        + "executes a request only if the request’s number is higher, and it "
+                        + "still responds in either case.",
+                "Executing a request raises the bank’s number to that request’s, and nothing ever "
                         + "lowers it. So any later copy of the request has a number that is not "
-                        + "higher, and is not executed. This holds for any order of arrival.",
-                List.of("The bank's number never falls.",
-                        "From the moment a request is executed, the bank's number is at least "
-                                + "that request's.",
+                        + "higher, and is not executed. This holds for any order of arrival, and "
+                        + "each payment has only one request.",
+                List.of("The bank’s number never falls.",
+                        "From the moment a request is executed, the bank’s number is at least "
+                                + "that request’s.",
                         "So every later copy fails the test, however late it arrives."),
                 search(HighestOnly::new), search(LatestOnly::new));
     }
@@ -126,8 +161,8 @@ final class RequestFilter {
         return VariantSearch.explored(() -> explore(1, Payer::new).with(1, bank)
                 .names("client", "bank").timeouts(2).duplicates(1)
                 .always("at most once", s -> {
-                    List<Integer> executed = ((Teller) s.node(1)).executed;
-                    return executed.stream().distinct().count() == executed.size();
+                    List<String> paid = ((Teller) s.node(1)).paid;
+                    return paid.stream().distinct().count() == paid.size();
                 }));
     }
 }
