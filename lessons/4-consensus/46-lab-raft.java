@@ -37,6 +37,9 @@ notes(day(Plausible::new, s -> s.leads).seed(147).run())
 // You write one class in twelve stages, while a simulator hunts for your mistakes. Each stage adds at most about 25 lines, but allow 15 to
 // 40 minutes for thinking and debugging. Take one part per sitting.
 //
+// If you would rather design it all yourself, you can [start from the paper](../../docs/raft-from-the-paper.md) instead, with an empty
+// class and a one-page contract. The checks and points are the same.
+//
 // | part | stages | rules | your cluster then |
 // |---|---|---|---|
 // | A, a leader | 4 | 1–5 | replaces a leader that has crashed or is isolated |

@@ -21,7 +21,7 @@ from tornado.web import HTTPError, authenticated
 from .authoring.scripts import CARRIED
 from .base.failure import Failure
 from .base.paths import DESK, NOTEBOOKS, SOLUTIONS
-from .content import contents, practice, routes, worked
+from .content import contents, contract, practice, routes, worked
 from .content.notebooks import outputs
 from .content.previews import previews
 from .desk import desk, importing, progress, review, schedule
@@ -50,7 +50,8 @@ def standing(route: str | None = None) -> dict[str, Any]:
 @cache
 def catalog() -> dict[str, Any]:
     """It starts a JVM, so it waits until a learner opens an exercise."""
-    return {name: about | {"hasSolution": bool(worked.built(SOLUTIONS / name))} for name, about in library.exercises(library.JAR).items()}
+    exercises = contract.offered_in(library.exercises(library.JAR))
+    return {name: about | {"hasSolution": bool(worked.built(SOLUTIONS / name))} for name, about in exercises.items()}
 
 
 def saved() -> dict[str, Any]:

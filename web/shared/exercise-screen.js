@@ -1,5 +1,6 @@
 // An exercise's stages and task, its verdict and the run behind it. The site and JupyterLab each arrange these around a cell's own editor.
 import { element } from './element.js';
+import { contractOf, isFromThePaper } from './exercise-contract.js';
 import { errorMark, marksOf } from './exercise-lights.js';
 import { RunPanel } from './exercise-run.js';
 import { firstMethodAt, goalIn, isSolved, stageIn, taskOf, withCode } from './exercise-task.js';
@@ -59,6 +60,8 @@ export class Screen {
   key = part('p', 'key');
   checkButton = button('', () => this.isBusy ? this.cell.stop() : this.check(), 'primary ex-check');
   restoreButton = button('', () => this.restore(), 'quiet');
+  paperButton = button('Start from the paper', () => this.startFromThePaper(), 'quiet');
+  paperOffer = part('p', 'paper', this.paperButton, ' with an empty class, and no stages or hints.');
   solutionButton = button('Show a solution', () => this.offerSolution());
 
   /**
@@ -67,14 +70,17 @@ export class Screen {
    * prints, `statement` has the lesson's text as elements, and `light` is from exercise-lights.js.
    */
   constructor(exercise, links, { catalog, hasSolution, statement, light }) {
-    const title = exerciseTitle(catalog[exercise.id]), { stages } = catalog[exercise.id];
+    const title = exerciseTitle(catalog[exercise.id]), { stages, contract } = catalog[exercise.id];
     Object.assign(this, { exercise, links, catalog, light, title, stages, hasSolution, cell: exercise.cell, isStaged: stages.length > 1 });
     this.run = new RunPanel({ send: question => this.send(question), onMoment: () => this.showLines(), onExpand: () => this.onExpand() });
     this.heading = element('h1', { tabIndex: -1 }, title);
     this.fullText = this.isStaged ? part('details', 'statement', element('summary', {}, 'The full statement'), ...statement)
       : part('div', 'statement', ...statement);
     this.fullText.ontoggle = () => this.showStageText();
-    this.taskRegion = region('task', 'Task', ...this.isStaged ? [this.stageList, this.task] : [], this.goal, this.fullText);
+    this.starter = contract?.starter;
+    this.contract = part('div', 'brief ex-contract', ...contract ? contractOf(contract.text) : []);
+    this.taskRegion = region('task', 'Task', ...this.isStaged ? [this.stageList, this.task] : [], this.goal, this.fullText,
+      ...contract ? [this.paperOffer, this.contract] : []);
     this.taskRegion.tabIndex = 0;
     this.help = part('div', 'help', button('Hint', () => this.hint()), this.solutionButton);
     this.resultRegion = region('result', 'Result', this.verdict, this.onward, this.messages, this.run.element, this.rows);
@@ -86,6 +92,8 @@ export class Screen {
 
   /** Whether the code is out of sight while the learner reads the result. */
   get isNarrow() { return false; }
+
+  get isFromThePaper() { return isFromThePaper(this.cell.source); }
 
   get isStale() { return this.checked !== null && this.checked !== this.cell.signature; }
 
@@ -200,7 +208,11 @@ export class Screen {
     refill(this.partList, parts.length === 1 ? [] : parts.map(({ id, hash }, index) =>
       element('a', { href: hash, title: exerciseTitle(this.catalog[id]), ariaCurrent: id === this.exercise.id ? 'page' : null },
         isSolved(this.progress.exercises?.[id]) ? sign('passed') : '', ` Part ${letter(index)}`)));
-    this.checkButton.textContent = this.isBusy ? 'Stop' : this.isStaged ? `Check stage ${this.numberOf(this.stage)}` : 'Check';
+    const isGuided = !this.isFromThePaper;
+    for (const one of [this.stageList, this.task, this.paperOffer, this.help]) one.hidden = !isGuided;
+    this.fullText.hidden = !isGuided && Boolean(this.starter);
+    this.contract.hidden = isGuided;
+    this.checkButton.textContent = this.isBusy ? 'Stop' : this.isStaged && isGuided ? `Check stage ${this.numberOf(this.stage)}` : 'Check';
     this.restoreButton.hidden = this.replaced === null && (!restorable || restorable.source.trim() === this.cell.source.trim());
     this.restoreButton.textContent = this.replaced === null ? `Restore ${restorable?.label ?? ''}` : 'Undo';
     this.solutionButton.hidden = !this.hasSolution;
@@ -433,6 +445,13 @@ export class Screen {
   useSolution(source) {
     this.closeSolution();
     this.replaceCode(source, this.cell.source);
+  }
+
+  startFromThePaper() {
+    this.closeSolution();
+    this.hints.replaceChildren();
+    this.replaceCode(this.starter, this.cell.source);
+    this.taskRegion.scrollTop = 0;
   }
 
   restore() {

@@ -17,7 +17,7 @@ from ..base.paths import COMMAND, COURSE, LOCKS, LOOK, OURS, PICTURES, ROOT, SOL
 from ..base.process import must
 from ..base.say import counted, progress, result
 from ..base.steps import Step, digest, ensure
-from ..content import contents, worked
+from ..content import contents, contract, worked
 from ..install import editor, jdk, library, own_checks, packages
 from ..teaching import leaks
 from . import site_front, site_levels, site_review, tab
@@ -118,7 +118,7 @@ def write(folder: Path, url: str) -> int:
     count = len(list(folder.rglob("*.html")))
     tab.write(PYTHON, folder)
     put(site_review.files(), folder)
-    (folder / tab.PLACE / "stages.json").write_text(json.dumps(library.exercises(library.JAR)), encoding="utf-8")
+    (folder / tab.PLACE / "stages.json").write_text(json.dumps(contract.offered_in(library.exercises(library.JAR))), encoding="utf-8")
     return count
 
 

@@ -116,6 +116,7 @@ public final class Interview {
     }
 
     private final int size;
+    private final boolean isFromThePaper;
     private final Outcome<Node<?>> outcome;
     /** Null until they are asked for. */
     private List<Answer> answers;
@@ -143,11 +144,17 @@ public final class Interview {
     private Interview(Trial<? extends Node<?>> trial, int size, Settings settings, Supplier<Client> asker,
                       Predicate<Steering> nemesis) {
         this.size = size;
+        isFromThePaper = trial.isFromThePaper();
         // One supplier for all: nodes that are made in one go are a group, and so the members.
         List<Supplier<? extends Node<?>>> nodes = new ArrayList<>(Collections.nCopies(size, trial.nodes()));
         nodes.add(asker);
         // Without a strict digest, only the messages that a check reads are written as text.
         outcome = trial.run(size, settings.withStrict(false), nodes, nemesis);
+    }
+
+    /** See {@link Trial#isFromThePaper}. */
+    public boolean isFromThePaper() {
+        return isFromThePaper;
     }
 
     public Trace trace() {

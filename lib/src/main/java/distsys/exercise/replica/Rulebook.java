@@ -49,13 +49,18 @@ final class Rulebook {
 
     /** Adds the first breach to the story, since later ones may only follow from it. */
     static Violation explain(Violation violation, Seen run, long last) {
-        List<Breach> all = breaches(run, last, false);
+        List<Breach> all = run.isFromThePaper() ? List.of() : breaches(run, last, false);
         if (all.isEmpty()) return DiskRules.withLastInterruption(violation, run, last);
         Breach first = all.getFirst();
         // The first time may have done no harm.
         Breach latest = Find.last(all, one -> one.rule() == first.rule());
         Violation told = first.addTo(violation);
         return latest.at().equals(first.at()) ? told : told.because(latest.at(), "Rule " + first.rule() + " again: " + latest.fact() + ".");
+    }
+
+    /** Ends a remark. The rules' numbers are the lesson's, which a learner who works from the paper has not read. */
+    static String see(int rule, Seen run) {
+        return run.isFromThePaper() ? "." : " (see rule " + rule + ").";
     }
 
     /** Fails a stage if a recorded run breaks one of these rules, even though no harm has come of it yet. */

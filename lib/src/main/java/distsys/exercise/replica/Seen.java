@@ -76,6 +76,10 @@ final class Seen {
         return LazyList.outline(interview.trace().events());
     }
 
+    boolean isFromThePaper() {
+        return interview.isFromThePaper();
+    }
+
     /** Whether a {@link Director} has held timers back. */
     boolean isDirected() {
         return isDirected;

@@ -70,15 +70,15 @@ final class Stories {
     }
 
     /** If none of a server's timers has fired since then: the last step that had to do with one. */
-    private static Violation silence(Violation violation, List<Turn> own, long since) {
+    private Violation silence(Violation violation, List<Turn> own, long since) {
         if (own.stream().anyMatch(turn -> turn.trigger().kind() == Kind.FIRE && turn.trigger().time() > since)) return violation;
         for (Turn turn : own.reversed()) {
             Event trigger = turn.trigger();
             if (trigger.kind() == Kind.DELIVER && !turn.has(Kind.SET) && turn.before().leads() == turn.after().leads()) continue;
             if (trigger.kind() == Kind.FIRE && turn.effects().isEmpty()) continue;
             if (turn.has(Kind.SET) && trigger.kind() == Kind.DELIVER && trigger.time() > since) {
-                return violation.because(trigger, turn.server() + " set its timer on this message. In the last second it never fired "
-                        + "(see rule 5).");
+                return violation.because(trigger, turn.server() + " set its timer on this message. In the last second it never fired"
+                        + Rulebook.see(5, run));
             }
             return violation.because(trigger, "After this step, " + turn.server() + " set no timer and began no election.");
         }

@@ -2,6 +2,7 @@ package distsys.judge.grade;
 
 import distsys.judge.progress.Progress;
 import distsys.judge.progress.WorkedSolutions;
+import distsys.model.FromThePaper;
 import distsys.run.Prints;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,7 +31,13 @@ final class Answer {
     }
 
     static Answer of(Exercise exercise, Class<?> type, Progress progress) {
-        return new Answer(exercise, () -> type, type == null ? "" : CellClasses.source(type.getSimpleName()), progress);
+        return of(exercise, type, type == null ? "" : CellClasses.source(type.getSimpleName()), progress);
+    }
+
+    static Answer of(Exercise exercise, Class<?> type, String source, Progress progress) {
+        var answer = new Answer(exercise, () -> type, source, progress);
+        answer.type = type;
+        return answer;
     }
 
     Class<?> type() {
@@ -40,6 +47,11 @@ final class Answer {
 
     LocalSubject<?> subject() {
         return LocalSubject.of(exercise, type());
+    }
+
+    /** Whether the learner has asked to do without stages and hints. A class that cannot be made has not. */
+    boolean isFromThePaper() {
+        return type != null && type.isAnnotationPresent(FromThePaper.class);
     }
 
     int lastStage() {
@@ -63,7 +75,7 @@ final class Answer {
         if (hasDecisiveProperty()) return check(lastStage());
         Nondeterminism.forget();
         Attempt whole = whole(exercise.visible());
-        if (whole.isPassed() || lastStage() == 0 || !whole.report().problem().isEmpty()) return saved(whole);
+        if (whole.isPassed() || lastStage() == 0 || isFromThePaper() || !whole.report().problem().isEmpty()) return saved(whole);
         Attempt staged = stagesUpTo(lastStage());
         return saved(staged.isPassed() ? whole.afterStages() : staged.with(whole));
     }
@@ -71,7 +83,7 @@ final class Answer {
     /** Checks the stage with this index and those before it. If the last stage passes, the visible check follows. */
     Attempt check(int stage) {
         Nondeterminism.forget();
-        if (lastStage() == 0) return saved(whole(exercise.visible()));
+        if (lastStage() == 0 || isFromThePaper()) return saved(whole(exercise.visible()));
         Attempt staged = stagesUpTo(stage);
         if (staged.isPassed() && stage == lastStage()) return saved(whole(exercise.visible()).afterStages());
         // Points that are already earned must not wait for a stage that carries none.
@@ -90,6 +102,7 @@ final class Answer {
         var judgements = new ArrayList<Judgement>();
         Report report = Grader.judge(exercise, scope, this::subject, judgements::addAll);
         List<Row> rows = Row.of(exercise, scope, report.findings(), judgements);
+        if (isFromThePaper()) rows = rows.stream().map(Row::withoutHints).toList();
         Finding failure = obstacle(report);
         Row shown = rows.get(failure == null ? 0 : report.findings().indexOf(failure));
         boolean isViolation = failure != null && !judgements.isEmpty()

@@ -92,7 +92,7 @@ record Attempt(Answer answer, int stage, int stagesPassed, List<Row> rows, Row s
     }
 
     boolean showsStages() {
-        return answer.lastStage() > 0 && !isSubmission();
+        return answer.lastStage() > 0 && !isSubmission() && !answer.isFromThePaper();
     }
 
     Row.State stateOf(int index) {
@@ -149,7 +149,7 @@ record Attempt(Answer answer, int stage, int stagesPassed, List<Row> rows, Row s
 
     /** The row's failing run, or else a run in which the property holds. */
     CheckedRun run(Row row) {
-        return isPassed() && row == shown ? workingRun(stage) : CheckedRun.of(answer, row);
+        return isPassed() && row == shown && !answer.isFromThePaper() ? workingRun(stage) : CheckedRun.of(answer, row);
     }
 
     /** The run that a passed stage ends with. */
@@ -161,6 +161,7 @@ record Attempt(Answer answer, int stage, int stagesPassed, List<Row> rows, Row s
     /** Uncovers one more hint, and returns all that are uncovered as text. */
     String nextHint() {
         if (isPassed()) return "Your code passes, so there is no hint.";
+        if (answer.isFromThePaper()) return "A class that is marked @FromThePaper gets no hints. Step through the failing run instead.";
         List<String> hints = answer.uncover(shown, answer.uncovered(shown).size() + 1);
         return hints.isEmpty() ? "There is no hint for this." : ReportText.hints(this, hints);
     }

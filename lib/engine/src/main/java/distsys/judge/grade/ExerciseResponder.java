@@ -97,7 +97,7 @@ public final class ExerciseResponder implements Responders.Responder {
         }
         String draft = Drafts.problem(type);
         if (!draft.isEmpty()) throw new IllegalArgumentException(draft);
-        return new Answer(exercise, () -> type, question.path("source").asText(CellClasses.source(name)), progress);
+        return Answer.of(exercise, type, question.path("source").asText(CellClasses.source(name)), progress);
     }
 
     private static ObjectNode run(Attempt attempt, JsonNode question) {

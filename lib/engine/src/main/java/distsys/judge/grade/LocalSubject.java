@@ -1,5 +1,6 @@
 package distsys.judge.grade;
 
+import distsys.model.FromThePaper;
 import distsys.model.Node;
 import distsys.model.Steps;
 import distsys.run.Thrown;
@@ -47,6 +48,10 @@ public final class LocalSubject<T> implements Subject<T> {
     private LocalSubject(Class<T> type, Constructor<?> constructor) {
         this.type = type;
         this.constructor = constructor;
+    }
+
+    boolean isFromThePaper() {
+        return constructor.getDeclaringClass().isAnnotationPresent(FromThePaper.class);
     }
 
     /** @throws LearnersFault that says why {@code answer} cannot be an answer to this exercise */

@@ -53,6 +53,10 @@ record Row(Finding finding, Scope scope, List<String> hints, Clues clues) {
         return report.findings().stream().map(f -> new Row(f, report.scope(), List.of())).toList();
     }
 
+    Row withoutHints() {
+        return new Row(finding, scope, List.of(), clues);
+    }
+
     /** The first that failed, or else the first that is untested, or else the first. */
     static Row mostUrgent(List<Row> rows) {
         return rows.stream().sorted(Comparator.comparing(Row::state)).findFirst().orElseThrow();

@@ -375,6 +375,14 @@ public final class Trial<T> {
         return subject instanceof LocalSubject<T> local ? local.field(name) : "";
     }
 
+    /**
+     * Whether the answer is marked {@link distsys.model.FromThePaper}, so that a story must not refer to the lesson's rules or design. It
+     * is false for a submission in another process, so no points may depend on it.
+     */
+    public boolean isFromThePaper() {
+        return subject instanceof LocalSubject<T> local && local.isFromThePaper();
+    }
+
     /** Identifies the latest call to the answer, for {@link Violation#becauseOfCall}. */
     public long lastCall() {
         return tap == null ? 0 : tap.subject.calls();
