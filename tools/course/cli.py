@@ -32,6 +32,8 @@ VERBS = {
     "site": ("site.site", "write a website on which the lessons can be read and run: docs/site.md", True),
     "handout": ("teaching.handout", "write a copy of your course for students, without answers: docs/own-course.md", True),
     "sheet": ("teaching.sheet", "write a unit's problem sheet to print, and its key: docs/problems.md", False),
+    "exam": ("teaching.exam", "write a midterm or a final to print, and its key: docs/exams.md", False),
+    "interview": ("teaching.interview", "write questions about each student's own lab, and their key: docs/exams.md", False),
     "test": ("checks.test", "run the tests (--all: what CI runs): docs/checks.md", True),
     "lint": ("checks.lint", "check new files for likely mistakes (a part of test): docs/lint.md", True),
     "check": ("workbench.check", "judge histories by a consistency model: EDN, JSON lines, etcd and key-value logs", False),

@@ -3,9 +3,11 @@ package distsys.problems;
 import distsys.problems.kinds.BrokenCommit;
 import distsys.problems.kinds.BrokenFailover;
 import distsys.problems.kinds.BrokenRaft;
+import distsys.problems.kinds.CapChoice;
 import distsys.problems.kinds.ClockOffset;
 import distsys.problems.kinds.CommitRecovery;
 import distsys.problems.kinds.CounterMerge;
+import distsys.problems.kinds.FlpValence;
 import distsys.problems.kinds.Generator;
 import distsys.problems.kinds.GfsRun;
 import distsys.problems.kinds.GfsTrace;
@@ -16,6 +18,7 @@ import distsys.problems.kinds.LogsArise;
 import distsys.problems.kinds.MapReduceSkew;
 import distsys.problems.kinds.MapReduceTasks;
 import distsys.problems.kinds.Miscount;
+import distsys.problems.kinds.PaxosState;
 import distsys.problems.kinds.PossibleLogs;
 import distsys.problems.kinds.QuorumState;
 import distsys.problems.kinds.RegisterRead;
@@ -29,6 +32,7 @@ import distsys.problems.kinds.Stamping;
 import distsys.problems.kinds.SwimUpdates;
 import distsys.problems.kinds.Timeouts;
 import distsys.problems.kinds.WhoWins;
+import distsys.problems.variants.Variants;
 import distsys.see.problem.Deck;
 import distsys.see.problem.Problem;
 import java.util.LinkedHashMap;
@@ -38,14 +42,26 @@ import java.util.SplittableRandom;
 /** All kinds of generated problems. */
 final class Catalog {
 
-    /** @param unit of the main route, counted from 1 */
-    record Kind(String id, String title, int unit, Generator<?>... forms) {
+    /** For a run or an argument in the student's own words. */
+    static final int ARGUED_MINUTES = 9;
+    private static final String VARIANTS = "variants-";
 
-        /** This many different problems. The forms take turns, starting with the one at the seed modulo their number. */
+    /**
+     * @param unit    of the main route, counted from 1
+     * @param minutes that one problem takes on paper, by our estimate
+     */
+    record Kind(String id, String title, int unit, int minutes, Generator<?>... forms) {
+
+        /** Whether its forms are proposed changes, each of which is a single problem. */
+        boolean isArgued() {
+            return id.startsWith(VARIANTS);
+        }
+
+        /** This many different problems, or all if there are fewer. The forms take turns, from the seed modulo their number. */
         Deck deal(long seed, int count) {
             var seeds = new SplittableRandom(seed);
             var problems = new LinkedHashMap<String, Problem>();
-            while (problems.size() < count) {
+            while (problems.size() < (isArgued() ? Math.min(count, forms.length) : count)) {
                 Generator<?> form = forms[Math.floorMod(seed + problems.size(), forms.length)];
                 Problem problem = form.generate(seeds.nextLong()).problem();
                 problems.putIfAbsent(problem.text(), problem);
@@ -56,31 +72,53 @@ final class Catalog {
 
     /** In the order of the route. Saved progress has the ids. */
     static final List<Kind> ALL = List.of(
-            new Kind("retries", "Break the duplicate filter", 1, new Retries()),
-            new Kind("timeouts", "Dead or slow?", 1, new Timeouts()),
-            new Kind("clock-offset", "How wrong is this clock?", 1, new ClockOffset()),
-            new Kind("stamps", "Stamp this diagram", 1, new Stamping()),
-            new Kind("failover", "Break the failover", 2, BrokenFailover.forms()),
-            new Kind("gfs-read", "What do GFS readers see?", 2, new GfsTrace()),
-            new Kind("gfs-run", "Make GFS readers disagree", 2, new GfsRun()),
-            new Kind("map-reduce", "A worker crashes", 2, new MapReduceTasks()),
-            new Kind("skew", "A frequent key", 2, new MapReduceSkew()),
-            new Kind("gossip-rounds", "Follow the gossip", 3, new GossipRounds()),
-            new Kind("swim", "Alive, suspect or dead?", 3, new SwimUpdates()),
-            new Kind("counter-merge", "Counting by gossip", 3, new CounterMerge()),
-            new Kind("miscount", "Break the counter", 3, new Miscount()),
-            new Kind("two-phase", "Commit, abort or wait?", 4, new CommitRecovery(), new BrokenCommit()),
-            new Kind("who-wins", "Who can win?", 4, new WhoWins()),
-            new Kind("log-repair", "Repair this log", 4, new LogRepair()),
-            new Kind("logs-arise", "Can these logs arise?", 4, new PossibleLogs()),
-            new Kind("log-run", "How did these logs arise?", 4, new LogsArise()),
-            new Kind("broken-raft", "Lose a committed entry", 4, BrokenRaft.forms()),
-            new Kind("register-read", "What may this read return?", 5, new RegisterRead()),
-            new Kind("quorum-read", "Reading from a quorum", 5, new QuorumState()),
-            new Kind("sloppy-run", "A stale read from a sloppy quorum", 5, new SloppyRun()),
-            new Kind("siblings", "Versions and siblings", 5, new SiblingTrace(), new SiblingRun()),
-            new Kind("isolation", "What can two transactions leave behind?", 5, new IsolationResults()),
-            new Kind("spanner", "Spanner’s timestamps", 5, new SpannerRead(), new SpannerCommit()));
+            new Kind("retries", "Break the duplicate filter", 1, 6, new Retries()),
+            new Kind("timeouts", "Dead or slow?", 1, 7, new Timeouts()),
+            new Kind("clock-offset", "How wrong is this clock?", 1, 6, new ClockOffset()),
+            new Kind("stamps", "Stamp this diagram", 1, 8, new Stamping()),
+            variants(1),
+            new Kind("failover", "Break the failover", 2, 7, BrokenFailover.forms()),
+            new Kind("gfs-read", "What do GFS readers see?", 2, 6, new GfsTrace()),
+            new Kind("gfs-run", "Make GFS readers disagree", 2, 6, new GfsRun()),
+            new Kind("map-reduce", "A worker crashes", 2, 7, new MapReduceTasks()),
+            new Kind("skew", "A frequent key", 2, 7, new MapReduceSkew()),
+            variants(2),
+            new Kind("gossip-rounds", "Follow the gossip", 3, 7, new GossipRounds()),
+            new Kind("swim", "Alive, suspect or dead?", 3, 6, new SwimUpdates()),
+            new Kind("counter-merge", "Counting by gossip", 3, 6, new CounterMerge()),
+            new Kind("miscount", "Break the counter", 3, 6, new Miscount()),
+            variants(3),
+            new Kind("two-phase", "Commit, abort or wait?", 4, 6, new CommitRecovery(), new BrokenCommit()),
+            new Kind("who-wins", "Who can win?", 4, 6, new WhoWins()),
+            new Kind("log-repair", "Repair this log", 4, 6, new LogRepair()),
+            new Kind("logs-arise", "Can these logs arise?", 4, 6, new PossibleLogs()),
+            new Kind("log-run", "How did these logs arise?", 4, 8, new LogsArise()),
+            new Kind("broken-raft", "Lose a committed entry", 4, 8, BrokenRaft.forms()),
+            new Kind("flp", "Is the outcome still open?", 4, 8, new FlpValence()),
+            new Kind("paxos", "Chosen or not?", 4, 7, new PaxosState()),
+            variants(4),
+            new Kind("register-read", "What may this read return?", 5, 7, new RegisterRead()),
+            new Kind("cap", "Consistent, available or neither?", 5, 7, new CapChoice()),
+            new Kind("quorum-read", "Reading from a quorum", 5, 6, new QuorumState()),
+            new Kind("sloppy-run", "A stale read from a sloppy quorum", 5, 6, new SloppyRun()),
+            new Kind("siblings", "Versions and siblings", 5, 7, new SiblingTrace(), new SiblingRun()),
+            new Kind("isolation", "What can two transactions leave behind?", 5, 7, new IsolationResults()),
+            new Kind("spanner", "Spanner’s timestamps", 5, 7, new SpannerRead(), new SpannerCommit()),
+            variants(5));
 
     private Catalog() {}
+
+    /** @throws IllegalArgumentException if no kind has this id */
+    static Kind named(String id) {
+        return ALL.stream().filter(kind -> kind.id().equals(id)).findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("There is no problem \"" + id + "\"; choose from " + ids() + "."));
+    }
+
+    static List<String> ids() {
+        return ALL.stream().map(Kind::id).toList();
+    }
+
+    private static Kind variants(int unit) {
+        return new Kind(VARIANTS + unit, "A proposed change", unit, ARGUED_MINUTES, Variants.forms(unit));
+    }
 }

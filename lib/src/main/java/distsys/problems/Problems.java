@@ -1,6 +1,5 @@
 package distsys.problems;
 
-import distsys.problems.Catalog.Kind;
 import distsys.see.Shown;
 import java.util.List;
 
@@ -14,18 +13,16 @@ public final class Problems {
 
     /** The ids of their kinds, in the order of the main route. */
     public static List<String> ids() {
-        return Catalog.ALL.stream().map(Kind::id).toList();
+        return Catalog.ids();
     }
 
     /**
-     * Twelve versions of one kind of problem. The same seed gives the same ones.
+     * Twelve versions of one kind of problem, or all of a unit's proposed changes. The same seed gives the same ones.
      *
      * @throws IllegalArgumentException if no kind has this id
      */
     public static Shown named(String id, long seed) {
-        return Catalog.ALL.stream().filter(kind -> kind.id().equals(id)).findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("There is no problem \"" + id + "\"; choose from " + ids() + "."))
-                .deal(seed, VERSIONS);
+        return Catalog.named(id).deal(seed, VERSIONS);
     }
 
     /**

@@ -17,8 +17,10 @@ final class UnitSheet {
     static ProblemSheet of(int unit, long seed) {
         List<Kind> kinds = Catalog.ALL.stream().filter(kind -> kind.unit() == unit).toList();
         // Lessons deal from positive seeds, and show their answers.
-        return new ProblemSheet("Problems for unit " + unit,
-                kinds.stream().map(kind -> kind.deal(~seed, Math.min(MOST_OF_A_KIND, kind.forms().length))).toList());
+        return new ProblemSheet("Problems for unit " + unit, 0, kinds.stream()
+                .flatMap(kind -> kind.deal(~seed, Math.min(MOST_OF_A_KIND, kind.forms().length)).problems().stream()
+                        .map(problem -> new ProblemSheet.Entry(kind.id(), kind.title(), problem, 0)))
+                .toList());
     }
 
     /** Prints the {@code sheet} and the {@code key} as JSON. The arguments are the unit and the seed. */

@@ -1,5 +1,7 @@
 package distsys.exercise;
 
+import distsys.judge.edits.SourceEdit;
+import distsys.judge.edits.SourceEdits;
 import distsys.model.Keyed;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,16 +18,26 @@ public record Mutation(int line, String what, Supplier<Optional<Class<?>>> mutan
 
     /** All of them, shuffled in a fixed order, so that any prefix is a fair sample. */
     public static List<Mutation> of(AnswerSource source) {
-        Class<?> right = source.compile().orElseThrow();
+        Class<?> right = source.code().compile();
         var all = new ArrayList<Mutation>();
         for (Mechanical.Change change : Mechanical.changes(right)) {
             all.add(new Mutation(change.line(), change.what() + " (" + change.id() + ")",
                     () -> Optional.of(Mechanical.mutant(right, change))));
         }
-        for (SourceEdits.Edit edit : SourceEdits.of(source)) {
-            all.add(new Mutation(edit.line(), edit.what(), () -> edit.result().compile().map(Mechanical::countingSteps)));
+        // Only the top-level class counts its steps, so an endless loop in a nested one could not be stopped.
+        for (SourceEdit edit : SourceEdits.of(source.code(), false)) {
+            // Mechanical already leaves out calls and assignments.
+            if (edit.kind() != SourceEdit.Kind.DELETED) all.add(new Mutation(edit.line(), edit.what(), () -> mutant(source, edit)));
         }
         return Keyed.stream(1, 0, 0).shuffled(all);
+    }
+
+    private static Optional<Class<?>> mutant(AnswerSource source, SourceEdit edit) {
+        try {
+            return Optional.of(Mechanical.countingSteps(edit.appliedTo(source.code()).compile()));
+        } catch (IllegalArgumentException doesNotCompile) {
+            return Optional.empty();
+        }
     }
 
     @Override public String toString() {

@@ -11,7 +11,6 @@ import distsys.exercise.commit.Transaction.Finish;
 import distsys.exercise.commit.Transaction.Weather;
 import distsys.judge.grade.Asks;
 import distsys.judge.grade.Asks.Runs;
-import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
@@ -20,6 +19,7 @@ import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Violation;
+import distsys.judge.interview.Interviewed;
 import distsys.model.NodeId;
 import distsys.see.Shown;
 import distsys.see.StateTimeline;
@@ -111,7 +111,7 @@ import org.junit.jupiter.api.Order;
                 @Rule(value = "One that has not voted yes aborts and answers", mutant = "Shy"),
                 @Rule(value = "It aborts before it answers", mutant = "SaysAbortThenWrites"),
                 @Rule(value = "It votes no if Prepare arrives later", mutant = "YesAfterAbort")})
-public final class CommitExercise implements Exercise {
+public final class CommitExercise implements Interviewed {
 
     private static final String VOTED = "did a participant vote yes";
 
@@ -138,6 +138,10 @@ public final class CommitExercise implements Exercise {
                 .message("Vote", "{yes?yes:no}").message("Decision", "{commit?commit:abort}").message("Question", "decided?")
                 .tone("good", "committed").tone("wait", "voted yes")
                 .violation(marks.getLast().event(), marks.getLast().label());
+    }
+
+    @Override public Plan<?> interviewPlan() {
+        return CommitInterview.plan();
     }
 
     @Override public Search<?, ?> search() {

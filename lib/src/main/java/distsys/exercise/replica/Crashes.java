@@ -9,18 +9,25 @@ import distsys.trace.Event;
 import distsys.trace.Kind;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 
 /** Runs in which servers crash right after they have promised something, and come back with their disk. */
 final class Crashes {
+
+    /** The runs of part C that have notes, each by itself. */
+    static final List<Function<Trial<Node<?>>, Seen>> PLAYS = List.of(
+            trial -> LogExercise.once(trial, "all", Crashes::everybody),
+            trial -> LogExercise.once(trial, "followers", Crashes::followers),
+            trial -> LogExercise.once(trial, "confirmed", trial.size() == 3 ? Crashes::confirming : Crashes::missedElection),
+            trial -> LogExercise.once(trial, "weather", Crashes::weather),
+            trial -> LogExercise.once(trial, "cut off", t -> Logs.cutOff(t, true)),
+            trial -> LogExercise.once(trial, "on two", trial.size() == 3 ? Crashes::replaced : Crashes::proposed));
 
     private Crashes() {}
 
     /** All runs in which something acknowledged might be lost. */
     static List<Seen> all(Trial<Node<?>> trial) {
-        return List.of(LogExercise.once(trial, "all", Crashes::everybody), LogExercise.once(trial, "followers", Crashes::followers),
-                LogExercise.once(trial, "confirmed", trial.size() == 3 ? Crashes::confirming : Crashes::missedElection),
-                LogExercise.once(trial, "weather", Crashes::weather), LogExercise.once(trial, "cut off", t -> Logs.cutOff(t, true)),
-                LogExercise.once(trial, "on two", trial.size() == 3 ? Crashes::replaced : Crashes::proposed));
+        return PLAYS.stream().map(play -> play.apply(trial)).toList();
     }
 
     /** Those who have voted crash and are back at once; a candidate that does not hear of the winner asks them, too. */

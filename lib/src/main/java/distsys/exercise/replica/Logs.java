@@ -8,20 +8,28 @@ import distsys.trace.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** Runs in which logs part: who leads is cut off or crashes just when it matters. */
 final class Logs {
+
+    /** The runs of part B, each by itself. */
+    static final List<Function<Trial<Node<?>>, Seen>> PLAYS = List.of(
+            trial -> LogExercise.once(trial, "parted", Logs::parted),
+            trial -> LogExercise.once(trial, "behind", Logs::behind),
+            trial -> LogExercise.once(trial, "longer", trial.size() == 3 ? Logs::longer : t -> cutOff(t, false)),
+            trial -> LogExercise.once(trial, "burst", t -> burst(t, false)),
+            trial -> LogExercise.once(trial, "twice", t -> burst(t, true)),
+            trial -> LogExercise.once(trial, "figure 8", Logs::figure8),
+            trial -> LogExercise.once(trial, "late", Logs::late),
+            trial -> LogExercise.once(trial, "not compared", Logs::notCompared),
+            trial -> LogExercise.once(trial, "on two", trial.size() == 3 ? Logs::resigns : Logs::overtaken));
 
     private Logs() {}
 
     /** All runs in which somebody might commit something wrong. */
     static List<Seen> all(Trial<Node<?>> trial) {
-        return List.of(LogExercise.once(trial, "parted", Logs::parted), LogExercise.once(trial, "behind", Logs::behind),
-                LogExercise.once(trial, "longer", trial.size() == 3 ? Logs::longer : t -> cutOff(t, false)),
-                LogExercise.once(trial, "burst", t -> burst(t, false)),
-                LogExercise.once(trial, "twice", t -> burst(t, true)), LogExercise.once(trial, "figure 8", Logs::figure8),
-                LogExercise.once(trial, "late", Logs::late), LogExercise.once(trial, "not compared", Logs::notCompared),
-                LogExercise.once(trial, "on two", trial.size() == 3 ? Logs::resigns : Logs::overtaken));
+        return PLAYS.stream().map(play -> play.apply(trial)).toList();
     }
 
     /** Has the leader note something, and waits until that is committed there. */

@@ -9,6 +9,7 @@ import distsys.judge.grade.Rule;
 import distsys.judge.grade.Search;
 import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trials;
+import distsys.judge.interview.Interviewed;
 import distsys.model.Node;
 import distsys.see.view.Description;
 import distsys.trace.Event;
@@ -72,13 +73,17 @@ import org.junit.jupiter.api.Order;
                         + "entry is a change too"},
         rules = {
                 @Rule(value = "An ordinary heartbeat causes no sync", mutant = "SavesAlways")})
-public final class PersistenceExercise implements LabPart {
+public final class PersistenceExercise implements LabPart, Interviewed {
 
     /** Some write down how far they have committed, too; nobody needs to at each heartbeat. */
     private static final int SYNCS = 2;
 
     @Override public Description view() {
         return RaftViews.PERSISTENCE;
+    }
+
+    @Override public Plan<?> interviewPlan() {
+        return RaftInterview.plan();
     }
 
     @Override public Search<?, ?> search() {

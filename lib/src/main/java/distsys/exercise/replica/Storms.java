@@ -10,6 +10,7 @@ import distsys.run.Distribution;
 import distsys.run.Settings;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -60,15 +61,19 @@ enum Storms {
 
     /** Checks a claim on all runs of a seed. Properties that ask for the same runs share them. */
     Consumer<Trial<Node<?>>> check(Consumer<Seen> claim) {
-        return trial -> {
-            int next = FIRST_PLOT_STREAM;
-            for (Share share : shares) {
-                for (int i = 0; i < share.runs(); i++) {
-                    int stream = next++;
-                    claim.accept(trial.once(name() + " " + stream, () -> directed(trial, trial.draws(stream), share.plot())));
-                }
+        return trial -> runs().forEach(run -> claim.accept(run.apply(trial)));
+    }
+
+    /** Each of a seed's runs by itself. */
+    List<Function<Trial<Node<?>>, Seen>> runs() {
+        var all = new ArrayList<Function<Trial<Node<?>>, Seen>>();
+        for (Share share : shares) {
+            for (int i = 0; i < share.runs(); i++) {
+                int stream = FIRST_PLOT_STREAM + all.size();
+                all.add(trial -> trial.once(name() + " " + stream, () -> directed(trial, trial.draws(stream), share.plot())));
             }
-        };
+        }
+        return all;
     }
 
     /** The same, and no note is committed too early. A mild run first shows whether the answer's messages reveal that. */

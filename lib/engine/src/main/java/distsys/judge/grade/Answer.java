@@ -20,6 +20,7 @@ final class Answer {
     final String source;
     private final Supplier<Class<?>> loading;
     private Class<?> type;
+    private boolean isFromThePaper;
 
     /** @param loading may throw a {@link LearnersFault} that says why there is no class */
     Answer(Exercise exercise, Supplier<Class<?>> loading, String source, Progress progress) {
@@ -36,8 +37,13 @@ final class Answer {
 
     static Answer of(Exercise exercise, Class<?> type, String source, Progress progress) {
         var answer = new Answer(exercise, () -> type, source, progress);
-        answer.type = type;
-        return answer;
+        return answer.fromThePaper(type != null && type.isAnnotationPresent(FromThePaper.class));
+    }
+
+    /** Whether the learner has asked to do without stages and hints. */
+    Answer fromThePaper(boolean isAsked) {
+        isFromThePaper = isAsked;
+        return this;
     }
 
     Class<?> type() {
@@ -49,9 +55,8 @@ final class Answer {
         return LocalSubject.of(exercise, type());
     }
 
-    /** Whether the learner has asked to do without stages and hints. A class that cannot be made has not. */
     boolean isFromThePaper() {
-        return type != null && type.isAnnotationPresent(FromThePaper.class);
+        return isFromThePaper;
     }
 
     int lastStage() {

@@ -144,7 +144,7 @@ final class CheckedRun implements Experiment {
         String[] values = NamedValues.in(finding.detail(), finding.trace());
         View view = new View(finding.trace(), headed, Extras.NONE.following(values));
         boolean isAtEvent = clues.overdue() == null && (!finding.marked().isEmpty() || marks.isEmpty());
-        view = view.explaining(new Evidence(answer.type().getSimpleName(), inheritedFields(), finding.shownHeadline(), isAtEvent,
+        view = view.explaining(new Evidence(answer.type().getSimpleName(), inheritedFields(answer.type()), finding.shownHeadline(), isAtEvent,
                 clues.events(), clues.overdue(), callsInRun()));
         try {
             Shown chosen = answer.exercise.picture(finding.trace(), marks);
@@ -164,12 +164,12 @@ final class CheckedRun implements Experiment {
         };
     }
 
-    private Set<String> inheritedFields() {
+    static Set<String> inheritedFields(Class<?> answer) {
         var names = new HashSet<String>();
-        for (Class<?> type = answer.type(); type != null; type = type.getSuperclass()) {
+        for (Class<?> type = answer; type != null; type = type.getSuperclass()) {
             if (type.getName().startsWith("distsys.algo.")) for (Field field : type.getDeclaredFields()) names.add(field.getName());
         }
-        for (Field field : answer.type().getDeclaredFields()) names.remove(field.getName());
+        for (Field field : answer.getDeclaredFields()) names.remove(field.getName());
         return names;
     }
 

@@ -37,9 +37,13 @@ public final class Grader {
         return grade(exercise, e -> Answer.of(e, answer, progress).grade().published());
     }
 
-    /** The same for a class that is still to be made from its source; why it cannot be made is in the report. */
-    public static Report visible(Exercise exercise, Supplier<Class<?>> answer) {
-        return new Answer(exercise, answer, "", Progress.here()).grade().published();
+    /**
+     * The same for a class that is still to be made from its source; why it cannot be made is in the report.
+     *
+     * @param isFromThePaper whether that source has the mark {@link distsys.model.FromThePaper}
+     */
+    public static Report visible(Exercise exercise, Supplier<Class<?>> answer, boolean isFromThePaper) {
+        return new Answer(exercise, answer, "", Progress.here()).fromThePaper(isFromThePaper).grade().published();
     }
 
     /** The check that counts. */

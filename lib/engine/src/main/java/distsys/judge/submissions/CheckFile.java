@@ -8,12 +8,15 @@ import distsys.judge.grade.LearnersFault;
 import distsys.judge.grade.Report;
 import distsys.judge.grade.Verdict;
 import distsys.model.Steps;
+import distsys.run.CellSources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +28,7 @@ public final class CheckFile {
     private static final int NO = 1, WRONG_USE = 64, OUR_FAULT = 70;
     /** Where Maven has the sources of a project. */
     private static final Path SOURCES = Path.of("src", "main", "java");
+    private static final Pattern FROM_THE_PAPER = Pattern.compile("@(?:distsys\\.model\\.)?FromThePaper\\b");
 
     private CheckFile() {}
 
@@ -72,12 +76,15 @@ public final class CheckFile {
 
     /** The check of this class, as a cell would run it. */
     static Report check(Work work, Exercise exercise, String name) {
+        // A file gets the imports of the exercise that it answers, which it may not have said itself.
+        var answering = new Work(work.cells(), Map.of(exercise.id(), name), "", work.files());
+        boolean isFromThePaper = work.cells().stream().map(CellSources::code).anyMatch(FROM_THE_PAPER.asPredicate());
         return Grader.visible(exercise, () -> {
             if (!work.problem().isEmpty()) throw LearnersFault.unusable(work.problem());
             try (var _ = Steps.scope(Steps.HANDLER_BUDGET)) {
-                return Definitions.of(work).named(name);
+                return Definitions.of(answering).named(name);
             }
-        });
+        }, isFromThePaper);
     }
 
     /** A class of a project may need the others of it; a file that lies anywhere stands for itself. */

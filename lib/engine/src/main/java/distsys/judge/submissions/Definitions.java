@@ -264,8 +264,13 @@ final class Definitions implements AutoCloseable {
 
     /** What these cells declare that the class of this name is made of; all they declare if there is no such class. Nothing of it runs. */
     static List<Replay.Piece> members(List<String> cells, String path) {
-        List<Replay.Piece> all = of(cells, false, List.of(), new Here()).pieces, own = Replay.members(all, outer(path));
+        List<Replay.Piece> all = pieces(cells), own = Replay.members(all, outer(path));
         return own.stream().anyMatch(p -> p.declares().contains(outer(path))) ? own : all.stream().filter(Replay.Piece::member).toList();
+    }
+
+    /** The cells' declarations and statements, in order. Nothing of them runs. */
+    static List<Replay.Piece> pieces(List<String> cells) {
+        return of(cells, false, List.of(), new Here()).pieces;
     }
 
     /** The class of this name as the notebook last defines it. A class within another has both names, with a point between. */

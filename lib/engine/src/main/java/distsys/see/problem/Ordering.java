@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 public final class Ordering extends Part {
 
     private static final int MOST_STEPS = 7;
-    /** A key lists all right orders if there are no more than this, so that a marker need not simulate one. */
+    /** A sentence lists all right orders if there are no more than this. A printed key has room for more. */
     private static final int MOST_LISTED = 3;
 
     /** What the steps so far amount to. */

@@ -52,19 +52,8 @@ public final class Problem {
 
     /** The answers, with their explanations. */
     public String key() {
-        return eachPart((letter, part) -> letter + part.answerText() + "\n" + part.explanation());
-    }
-
-    /** To be solved on paper. Its styles are inline, because an untrusted notebook keeps no others. */
-    String paper() {
-        return situationHtml() + eachPart((letter, part) -> heading(letter, part) + "<p style=\"margin:2px 0 8px 22px\">" + blanks(part)
-                + "</p>");
-    }
-
-    String paperWithAnswers() {
-        return situationHtml() + eachPart((letter, part) -> heading(letter, part)
-                + "<p style=\"margin:2px 0 8px 22px;white-space:pre-line\"><b>Answer: " + xml(part.answerText()) + "</b>\n"
-                + part.explanation().lines().map(line -> xml(line) + "\n").collect(Collectors.joining()) + "</p>");
+        return eachPart((letter, part) -> letter + part.answerText() + "\n" + part.explanation()
+                + (part instanceof Argued argued ? "\n" + argued.runText() : "").stripTrailing());
     }
 
     /** For {@code problem/card.js} and {@code tools/course/content/practice.py}. */
@@ -74,24 +63,14 @@ public final class Problem {
         return problem;
     }
 
-    private String situationHtml() {
+    String situationHtml() {
         return situation.stream().map(Figure::html).collect(Collectors.joining());
     }
 
-    private String eachPart(BiFunction<String, Part, String> written) {
+    /** Each part with its letter, such as "(a) ", which is empty if there is only one. */
+    String eachPart(BiFunction<String, Part, String> written) {
         return IntStream.range(0, parts.size())
                 .mapToObj(at -> written.apply(parts.size() == 1 ? "" : "(" + (char) ('a' + at) + ") ", parts.get(at)))
                 .collect(Collectors.joining("\n"));
-    }
-
-    private static String heading(String letter, Part part) {
-        return "<p style=\"margin:8px 0 0\">" + xml(letter + part.question()) + " <i>" + xml(part.instruction()) + "</i></p>";
-    }
-
-    private static String blanks(Part part) {
-        if (part.offered().isEmpty()) return "<br>" + "_".repeat(30);
-        String blank = part instanceof Ordering ? "___ " : "☐ ";
-        boolean isShort = part instanceof Choice && part.offered().stream().allMatch(option -> option.length() <= 12);
-        return part.offered().stream().map(option -> blank + xml(option)).collect(Collectors.joining(isShort ? " &emsp; " : "<br>"));
     }
 }

@@ -30,10 +30,10 @@ public record PrintedRun(List<Line> lines, String ending, String svg) {
      */
     public record Line(String time, String sentence, String detail, boolean isMarked) {}
 
-    /** The check's remarks are left out: they speak to the author of a wrong answer. */
     static PrintedRun of(FailureStory story, int wish, LongPredicate isMarked) {
         List<Line> lines = story.entries.stream()
-                .map(entry -> new Line(entry.time(), entry.sentence(), withoutTimers(entry),
+                .map(entry -> new Line(entry.time(),
+                        (entry.sentence() + " " + entry.remark()).strip(), briefly(entry),
                         entry.effects().step.event != null
                                 && isMarked.test(entry.effects().step.event.seq())))
                 .toList();
@@ -45,10 +45,14 @@ public record PrintedRun(List<Line> lines, String ending, String svg) {
                 canvas.themed(Sizes.LEFT, lanes.width(wish), height, "", ""));
     }
 
-    /** Timers matter for safety only when they fire, which is a step of its own. */
-    private static String withoutTimers(FailureStory.Entry entry) {
+    /**
+     * Timers matter for safety only when they fire, which is a step of its own. A run of the
+     * explorer has no disks, so each of its syncs seems to change nothing.
+     */
+    private static String briefly(FailureStory.Entry entry) {
         return Stream.of(entry.detail().split(" · "))
-                .filter(part -> !part.matches("(set|canceled) timer .*|sent nothing"))
+                .filter(part -> !part.matches("(set|canceled) timer .*"))
+                .filter(part -> !part.matches("sent nothing|synced an unchanged disk"))
                 .collect(Collectors.joining(" · "));
     }
 

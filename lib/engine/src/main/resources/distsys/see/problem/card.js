@@ -54,6 +54,7 @@ class PartView {
  * asks for the answer. `buttons` come after its own. `changed(state, isSolved)` is told each new state, which can be given as `saved`.
  */
 function problemForm(problem, counted, buttons, {saved = {}, changed = () => {}} = {}) {
+  if (problem.parts[0].form === "argument") return argumentForm(problem, counted, buttons, {saved, changed});
   const situation = make("div", {class: "pr-situation"}), tally = make("span", {class: "pr-tally"});
   const state = {isCounted: saved.isCounted === true, isRevealed: saved.isRevealed === true};
   const tell = (shown, isSolved) => changed({...state, shown, given: views.map(view => view.field.given())}, isSolved);

@@ -1,0 +1,42 @@
+package distsys.exercise.commit;
+
+import distsys.algo.commit.Party;
+import distsys.exercise.commit.Transaction.Weather;
+import distsys.judge.grade.Told;
+import distsys.judge.grade.Trial;
+import distsys.judge.interview.Interviewed.Plan;
+import distsys.judge.interview.Interviewed.Topic;
+import distsys.trace.Kind;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Lab 41's interview: three ways to tear a transaction apart, each in another method. */
+final class CommitInterview {
+
+    private CommitInterview() {}
+
+    static Plan<Party> plan() {
+        List<Consumer<Trial<Party>>> scenarios = Stream.of(Weather.ROUGH, Weather.ALONE,
+                        Weather.LATE, Weather.DEAF, Weather.BLOCKED, Weather.MIDWAY, Weather.RELAPSE)
+                .map(CommitInterview::in).toList();
+        List<Told> runs = IntStream.rangeClosed(1, 8)
+                .mapToObj(seed -> new Told(seed, 2, 1 + seed % 4)).toList();
+        return new Plan<>("Take a coordinator and two or more participants. Messages may be "
+                + "delayed, reordered, duplicated or lost. A node may crash between any two lines, "
+                + "and restart with what it has synced; it then calls recover. finish saves and "
+                + "syncs an outcome, and patience calls late unless the node has finished by then.",
+                List.of("It is all or nothing: no node commits while another aborts."),
+                Set.of("outcomes-differ"),
+                trial -> CommitExercise.works(trial, Transaction.of(trial, Weather.CALM)),
+                List.of(2, 3), e -> e.kind() == Kind.LOG || e.kind() == Kind.CRASH,
+                List.of(new Topic<>("atomic commit", 3, Pattern.compile(""), scenarios, runs)));
+    }
+
+    private static Consumer<Trial<Party>> in(Weather weather) {
+        return trial -> CommitExercise.agree(trial, Transaction.of(trial, weather));
+    }
+}
