@@ -21,6 +21,7 @@ record Attempt(Answer answer, int stage, int stagesPassed, List<Row> rows, Row s
                String nondeterminism, boolean hasAdvanced) {
 
     static final String NO_SOLUTION = "No worked solution is available here.";
+    static final String NO_HINTS = "There are no hints for a class that is marked @FromThePaper.";
 
     /** A report's components are released API, so it finds its attempt here. An older report is displayed without stages and help. */
     private static final Deque<Attempt> RECENT = new ArrayDeque<>();
@@ -161,7 +162,7 @@ record Attempt(Answer answer, int stage, int stagesPassed, List<Row> rows, Row s
     /** Uncovers one more hint, and returns all that are uncovered as text. */
     String nextHint() {
         if (isPassed()) return "Your code passes, so there is no hint.";
-        if (answer.isFromThePaper()) return "A class that is marked @FromThePaper gets no hints. Step through the failing run instead.";
+        if (answer.isFromThePaper()) return NO_HINTS;
         List<String> hints = answer.uncover(shown, answer.uncovered(shown).size() + 1);
         return hints.isEmpty() ? "There is no hint for this." : ReportText.hints(this, hints);
     }

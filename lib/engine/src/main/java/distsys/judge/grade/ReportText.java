@@ -44,6 +44,7 @@ final class ReportText {
         if (attempt != null && !attempt.isSubmission() && !attempt.shown().hints().isEmpty()) {
             out.append('\n').append(hints(attempt, attempt.answer().uncovered(attempt.shown()))).append('\n');
         }
+        if (attempt != null && attempt.answer().isFromThePaper() && !attempt.isPassed()) out.append('\n').append(Attempt.NO_HINTS).append('\n');
         if (attempt == null ? report.verdict() == Verdict.PASS : attempt.isSolved()) {
             out.append('\n').append(success(report)).append('\n');
         }

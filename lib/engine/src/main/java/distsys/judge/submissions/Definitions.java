@@ -296,7 +296,7 @@ final class Definitions implements AutoCloseable {
         }
         if (status == Snippet.Status.RECOVERABLE_NOT_DEFINED) {
             throw LearnersFault.unusable("Class " + name + " uses a name that is not defined: " + missing(last) + "."
-                    + (files ? " A Java file needs the imports from the assignment's first cell." : ""));
+                    + (files && missing(last).contains("class ") ? " A Java file needs the imports from the assignment's first cell." : ""));
         }
         var events = shell.eval("distsys.judge.submissions.Child.take(" + path + ".class)");
         if (engine.hasTaken()) return;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A question that is answered by clicking options. A wrong answer gets the reason of the first option that it misjudges. */
 public final class Choice extends Part {
@@ -57,6 +58,11 @@ public final class Choice extends Part {
 
     @Override String instruction() {
         return isSingle ? "Choose one." : "Choose all that apply, if any.";
+    }
+
+    /** Otherwise a right answer could look like none at all. */
+    @Override List<String> printed() {
+        return isSingle ? offered() : Stream.concat(offered().stream(), Stream.of("None of them")).toList();
     }
 
     @Override int weight() {

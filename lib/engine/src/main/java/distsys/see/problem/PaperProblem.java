@@ -63,7 +63,7 @@ final class PaperProblem {
         String blank = part instanceof Ordering ? "___ " : "☐ ";
         boolean isShort = part instanceof Choice
                 && part.offered().stream().allMatch(option -> option.length() <= 12);
-        return part.offered().stream().map(option -> blank + xml(option))
+        return part.printed().stream().map(option -> blank + xml(option))
                 .collect(Collectors.joining(isShort ? " &emsp; " : "<br>"));
     }
 

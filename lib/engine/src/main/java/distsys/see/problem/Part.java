@@ -28,6 +28,11 @@ public abstract sealed class Part permits Choice, Typed, Ordering, Argued {
     /** Adds what {@code problem/marking.js} needs for this form of answer. */
     abstract void describe(ObjectNode part);
 
+    /** What there is to pick from on paper. */
+    List<String> printed() {
+        return offered();
+    }
+
     /** Its share of a problem's points, relative to the other parts. */
     int weight() {
         return 2;

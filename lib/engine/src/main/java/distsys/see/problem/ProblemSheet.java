@@ -17,9 +17,9 @@ public record ProblemSheet(String title, int minutes, List<Entry> entries) {
             Where you are asked for a run or an argument, a verdict without one earns nothing.</p>
             """;
     private static final String MARKING = """
-            <p>%2$d points in %1$d minutes. A part earns all of its points or none, except that a list with one item wrong or missing earns
-            half. Steps after the one that completes a run don't matter. A run or argument in the student's own words is marked by its
-            rubric: ours is only one right answer.</p>
+            <p>%2$d points in %1$d minutes. A part earns all of its points or none, except that a set or a choice of several earns half
+            if just one item is extra or missing. Steps after the one that completes a run don't matter. A run or argument in the student's
+            own words is marked by its rubric: ours is only one right answer.</p>
             """;
 
     /** @param kind its id, which only the key shows */
