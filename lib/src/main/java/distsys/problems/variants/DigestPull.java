@@ -179,15 +179,15 @@ final class DigestPull {
                         + "The partner replies with all its items that have a higher number than "
                         + "the digest gives for their writer.",
                 "Say that a site covers an item if it holds that item or a newer one for the key; "
-                        + "once it does, it always will. Each writer’s numbers rise, and the "
-                        + "invariant is that a site that holds an item covers all earlier items "
-                        + "by the same writer. A write preserves this, because a site covers all "
-                        + "that it has written. If a reply leaves an item out, the caller held "
-                        + "that item or a later one by the same writer, so it covers the item "
-                        + "already. After the reply, the caller therefore covers all that the "
-                        + "partner held, which is the guarantee. So it also covers all that the "
-                        + "partner covered, which preserves the invariant for the items that it "
-                        + "has just taken.",
+                        + "once it does, it always will. Each writer’s numbers rise, because the "
+                        + "highest number that a site holds never falls. The invariant is that a "
+                        + "site that holds an item covers all earlier items by the same writer. A "
+                        + "write preserves this, because a site covers all that it has written. If "
+                        + "a reply leaves an item out, the caller held that item or a later one by "
+                        + "the same writer, so it covers the item already. After the reply, the "
+                        + "caller therefore covers all that the partner held, which is the "
+                        + "guarantee. So it also covers all that the partner covered, which "
+                        + "preserves the invariant for the items that it has just taken.",
                 List.of("The invariant: a site that holds an item also holds every earlier item by "
                                 + "that writer, or a newer one for the same key.",
                         "So an item that a reply leaves out is no news to the caller.",

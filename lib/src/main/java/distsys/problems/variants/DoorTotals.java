@@ -9,7 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Lesson 33's G-counter (Shapiro and others, 2011, section 3.1.1), and what may count twice. */
+/** Lesson 33's G-counter (Shapiro and others, 2011, section 3.1.2), and what may count twice. */
 final class DoorTotals {
 
     record Enter(String door) {}
@@ -198,11 +198,11 @@ final class DoorTotals {
     static Variant noDisk() {
         return Variant.unsafe("door-without-disk", MUSEUM,
                 "Disks wear out, so a colleague drops rule 4. Whenever a server starts, it sets "
-                        + "all totals to 0, and asks another server for its copy of the asker’s "
-                        + "total. To avoid a queue, it follows rules 1 to 3 straight away, except "
-                        + "that rule 3 never changes its own total. When the first answer "
-                        + "arrives, it adds that number to its own total, and it ignores any "
-                        + "further answers.",
+                        + "all totals to 0, and asks another server what total it has for this "
+                        + "door. So that visitors need not wait, the starting server follows rules "
+                        + "1 to 3 straight away, except that rule 3 never changes its own total. "
+                        + "When the first answer arrives, it adds that number to its own total, "
+                        + "and it ignores any further answers.",
                 "One visitor has entered, but north shows 2.",
                 "Adding is right only if the answer includes none of the visitors that the "
                         + "server has counted since it started. But its new total can overtake "

@@ -32,11 +32,13 @@ final class FencedTakeover {
                     + "controller may replace n1, without telling it. There is only this one "
                     + "failover.",
             List.of("A primary appends each write to its log, and ships the whole log, with its "
-                            + "epoch, to its backups. When either replies with a length k, it "
-                            + "acknowledges its first k writes.",
-                    "A backup ignores a log from an epoch below its own. Otherwise, it keeps the "
-                            + "more up-to-date of the two logs (by the epoch they came from, then "
-                            + "by length), and replies with just that log’s length.",
+                            + "epoch, to its backups. When any one backup replies with a length k, "
+                            + "the primary acknowledges the first k writes in its own log to their "
+                            + "clients.",
+                    "A backup ignores a log from an epoch below its own. Otherwise, it keeps "
+                            + "either that log or its own, whichever is more up to date (by the "
+                            + "epoch it came from, then by length). Its reply holds only the "
+                            + "length of the log that it kept.",
                     "The controller fences both backups: each adopts epoch 2, and reports its "
                             + "log’s length.",
                     "Once it has both reports, the controller promotes the backup with the longer "

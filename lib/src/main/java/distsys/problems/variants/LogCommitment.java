@@ -36,14 +36,16 @@ final class LogCommitment {
                             + "earlier terms. On seeing a later term, it adopts it and becomes a "
                             + "follower.",
                     "A non-leader that times out starts the next term, votes for itself and asks "
-                            + "for votes. Two votes win. A server votes once per term, and only "
-                            + "for a candidate whose log is at least as up to date as its own: "
-                            + "compare last terms, then lengths.",
+                            + "for votes. With two votes in that term, it becomes the leader. A "
+                            + "server votes at most once per term, and only for a candidate whose "
+                            + "log is at least as up to date as its own: compare last terms, then "
+                            + "lengths.",
                     "A leader only appends to its log, and sends its entries to the followers. A "
                             + "follower accepts them only if it has the preceding entry, with the "
-                            + "same index and term. It deletes an entry, and all that follow, "
-                            + "only if a new one has the same index but another term. It "
-                            + "acknowledges up to the message’s last entry.",
+                            + "same index and term. If one of its entries has the same index as a "
+                            + "new one but a different term, it deletes that entry and all that "
+                            + "follow; it never deletes any others. It acknowledges its log up to "
+                            + "the message’s last entry.",
                     "A leader commits an entry from its own term, and with it all earlier "
                             + "entries, once a follower has acknowledged it in that term. Its "
                             + "later messages carry its commit index, which a follower adopts "
@@ -199,11 +201,11 @@ final class LogCommitment {
                         + "rule 2: a voter compares the candidate’s whole log with only the part "
                         + "of its own log up to its commit index.",
                 "S3 leads term 2 without the entry that S1 committed in term 1.",
-                "At the start, S1 has won term 1 with all votes, and has appended one entry, "
-                        + "which is shown by its term. The other logs are empty. An entry is "
-                        + "committed before the followers hear that it is. In between, a follower "
-                        + "holds the entry beyond its commit index, so it no longer refuses a "
-                        + "candidate that lacks it.",
+                "At the start, S1 has won term 1 with all votes, and has appended one entry. The "
+                        + "other logs are empty. (The steps show each entry as its term.) An entry "
+                        + "is committed before the followers hear that it is. In between, a "
+                        + "follower holds the entry beyond its commit index, so it no longer "
+                        + "refuses a candidate that lacks it.",
                 List.of("A leader commits an entry that one follower has acknowledged and the "
                                 + "third server lacks.",
                         "The third server asks for votes in a later term, and the request reaches "

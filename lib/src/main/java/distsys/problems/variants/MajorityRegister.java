@@ -38,8 +38,9 @@ final class MajorityRegister {
     private static final Copy NEW = new Copy(2, "Ann", 31);
 
     private static final Baseline REGISTER = new Baseline(
-            "Exactly three replicas each hold a copy of a register: a value with a version. A "
-                    + "client sends each read or write to any one replica, its coordinator.",
+            "Exactly three replicas each hold a copy of a register: a value with a version. At "
+                    + "first the copies are equal. A client sends each read or write to any one "
+                    + "replica, its coordinator.",
             List.of("The coordinator queries the other two replicas for their copies. At the "
                             + "first reply, it picks the newer of that copy and its own.",
                     "A write gives its value the picked version’s counter plus one, and a unique "
@@ -187,8 +188,8 @@ final class MajorityRegister {
         return Variant.unsafe("equal-value-write", REGISTER,
                 "Clients often write a value that the register already holds. To save a round "
                         + "trip, a colleague changes rule 2: if the picked copy already has the "
-                        + "value that is to be written, the write returns at once. Other writes, "
-                        + "and all reads, stay as they are.",
+                        + "value that is to be written, the write returns immediately. Other "
+                        + "writes, and all reads, stay as they are.",
                 "Bob’s write of 31 has returned, and his next read returns 12.",
                 "At first all three replicas hold 12, with version 1. Ann’s write of 31 has "
                         + "finished its query at s1, which now begins to store it. Bob writes 31 "

@@ -30,8 +30,8 @@ final class MajorityStore {
 
     private static final Baseline STORE = new Baseline(
             "Three replicas, r0, r1 and r2, store a value and its version, both 0 at first. A "
-                    + "single client writes and reads it, and finishes each operation before "
-                    + "the next.",
+                    + "single client writes and reads the value, and finishes each operation "
+                    + "before it begins the next.",
             List.of("The client sends each request to all replicas, and may resend it. It counts "
                             + "only responses to its current operation, and each replica only "
                             + "once.",
@@ -180,8 +180,8 @@ final class MajorityStore {
                         + "but it can miss one that is still in progress. The client goes on "
                         + "counting the acknowledgement from before the crash, so the write "
                         + "completes although only one replica has it.",
-                List.of("A replica acknowledges a write, crashes, and recovers from the other two "
-                                + "before either has that write.",
+                List.of("A replica acknowledges a write, crashes, and recovers from responses that "
+                                + "the other two sent before they had that write.",
                         "The write completes with that acknowledgement and one other.",
                         "A read hears from the restarted replica and the third one, neither of "
                                 + "which has the write."),
@@ -199,10 +199,10 @@ final class MajorityStore {
                 "A complete write is on r0, and on at least one of r1 and r2. These replicas "
                         + "synced it before they acknowledged, and their versions never fall, so "
                         + "they keep it until the next write, even across a crash. A later read "
-                        + "hears from r0, or from both r1 and r2, so in either case from one of "
-                        + "them. No higher version exists yet, so the read returns that write. "
-                        + "The rule w + r > n is needed only if any w and any r replicas will do; "
-                        + "what matters is that the quorums overlap.",
+                        + "hears from r0, or from both r1 and r2, so in either case from a replica "
+                        + "that has the write. No higher version exists yet, so the read returns "
+                        + "that write. What matters is that every read quorum overlaps every write "
+                        + "quorum, and w + r > n is only one way to ensure that.",
                 List.of("A read that hears from r0 sees the write, since r0 has acknowledged "
                                 + "every complete write.",
                         "A read that hears from r1 and r2 sees it, since one of them has "

@@ -177,8 +177,8 @@ final class PaxosBallots {
                                 + "ballot, and so still has a lower promise.",
                         "That server then accepts a late proposal from a lower ballot, and "
                                 + "reports that one instead.",
-                        "A higher ballot hears from three servers of which none reports the "
-                                + "chosen value in its ballot, and gets another value chosen."),
+                        "A higher ballot therefore misses the chosen value, proposes a different "
+                                + "one, and gets that chosen too."),
                 withLateProposal(KeepsPromise::new), withLateProposal(Acceptor::new));
     }
 

@@ -27,9 +27,9 @@ final class Refutation {
             "In SWIM, several nodes ping a member X, which sends acks. We leave out the step from "
                     + "suspect to dead.",
             List.of("Each node holds a belief about X, at first “alive, 0”. It replaces its belief "
-                            + "with any update that ranks higher: alive, 0 < suspect, 0 < alive, 1 "
-                            + "< suspect, 1, and so on. It sends each new belief as an update to "
-                            + "all others, including X.",
+                            + "with any update that ranks higher: “alive, 0” < “suspect, 0” < "
+                            + "“alive, 1” < “suspect, 1”, and so on. It sends each new belief as "
+                            + "an update to all others, including X.",
                     "If a node believes “alive, n” when one of its pings times out, it changes "
                             + "its belief to “suspect, n”. It goes on pinging X.",
                     "X has an incarnation number, at first 0. When it receives “suspect, n”, it "
@@ -177,10 +177,10 @@ final class Refutation {
     static Variant everyTenth() {
         return Variant.safe("every-tenth-incarnation", SWIM,
                 "A suspected member is often overloaded, and the sync delays its answer. A "
-                        + "colleague has X sync its number only when it becomes a multiple of 10, "
-                        + "and still before sending it. The disk holds 0 at first. After a "
-                        + "restart, X takes the stored number plus 10, and syncs that before it "
-                        + "handles any message.",
+                        + "colleague has X sync its number only when it becomes a multiple of 10. "
+                        + "In that case, X still syncs before it sends the number. The disk holds "
+                        + "0 at first. After a restart, X takes the stored number plus 10, and "
+                        + "syncs that before it handles any message.",
                 "Every number that X has sent is below the stored number plus 10, because X syncs "
                         + "each multiple of 10 before it sends it. So after a restart, X is above "
                         + "every number that it has sent. The other nodes only copy numbers, so no "

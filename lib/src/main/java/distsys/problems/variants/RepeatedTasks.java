@@ -157,10 +157,10 @@ final class RepeatedTasks {
                         + "tied to a map file when it is assigned, long before it is completed. If "
                         + "the recorded file changes between two assignments, the output can mix "
                         + "two draws.",
-                List.of("Two executions of one map task produce different files, and a reduce "
-                                + "task is assigned with the first.",
+                List.of("Two executions of one map task produce different files, and a reduce task "
+                                + "is told to read the first.",
                         "The second report arrives before any reduce task is completed, and "
-                                + "another reduce task is assigned with the second file.",
+                                + "another reduce task is told to read the second file.",
                         "Both outputs are published, and together they match no single execution: "
                                 + "for example, a record is counted twice or not at all."),
                 renaming(LatestReport::new), renaming(FirstReport::new));
@@ -170,11 +170,11 @@ final class RepeatedTasks {
         return Variant.safe("output-in-place", JOB,
                 "Renaming is slow in this file system. A colleague has every execution of a reduce "
                         + "task write straight into the task’s output file, which is created once, "
-                        + "empty, before the job starts. An execution writes its first block at "
-                        + "position 0, its second at position 1, and so on, over whatever is "
-                        + "there. It reports once all its blocks are stored. The master renames "
-                        + "nothing, and announces that the job is finished once every reduce task "
-                        + "has reported.",
+                        + "empty, before the job starts. Blocks have a fixed size. An execution "
+                        + "writes its first block at position 0, its second at position 1, and so "
+                        + "on, over whatever is there, and never truncates the file. It reports "
+                        + "once all its blocks are stored. The master renames nothing, and "
+                        + "announces that the job is finished once every reduce task has reported.",
                 "The recorded file of a map task never changes, so all executions of all reduce "
                         + "tasks read the same map files. Reduce tasks are deterministic, so all "
                         + "executions of one task write the same block at each position, and "

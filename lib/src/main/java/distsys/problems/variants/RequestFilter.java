@@ -104,7 +104,7 @@ final class RequestFilter {
         }
     }
 
-    /** The control of {@link HighestOnly}: it takes a late copy for a new request. */
+    /** The control of {@link HighestOnly}: it mistakes a late copy for a new request. */
     static class LatestOnly extends Teller {
         @Override void remember(int number) {
             remembered.clear();
@@ -125,9 +125,9 @@ final class RequestFilter {
                 "The bank is overloaded at times. A colleague lets it turn a request away, but "
                         + "only if it does not remember the request’s number. The bank then "
                         + "executes nothing, stores nothing, and responds “busy”, with that "
-                        + "number. Like any response, this closes the request by rule 1. Since "
-                        + "the payment was turned away, the client then submits it again as a "
-                        + "new request, with the next number.",
+                        + "number. As after any response, the client stops resending that request. "
+                        + "Since the payment was turned away, the client then submits it again as "
+                        + "a new request, with the next number.",
                 "Ann has been paid twice, by requests 1 and 2.",
                 "“Busy” proves only that the request had not been executed when one copy of it "
                         + "arrived. The bank keeps no record of the refusal, so it can still "

@@ -147,14 +147,14 @@ final class TermElection {
 
     static Variant yieldingCandidate() {
         return Variant.safe("candidate-yields", ELECTION,
-                "A split vote wastes a whole timeout. A colleague adds a tie-break. If a "
-                        + "candidate is asked for its vote in its own term by a server with a "
-                        + "lower number, it becomes a follower, replaces its vote for itself with "
-                        + "a vote for that server, saves this, and sends the vote. Followers and "
-                        + "leaders behave as before.",
-                "A server can now vote twice in a term, but only for itself and then for one "
-                        + "other server, since the second vote is saved and a follower never "
-                        + "changes its vote. Only the server itself can count the first vote. It "
+                "A split vote wastes a whole timeout. A colleague adds a tie-break. If a candidate "
+                        + "is asked for its vote by a lower-numbered server in the same term, it "
+                        + "becomes a follower, replaces its vote for itself with a vote for that "
+                        + "server, saves this, and sends the vote. Followers and leaders behave as "
+                        + "before.",
+                "A server can now vote twice in a term, but only for itself and then for one other "
+                        + "server, since the second vote is saved and a follower never changes its "
+                        + "vote within a term. Only the server itself can count the first vote. It "
                         + "yields as a candidate, so it has not won that term. Afterwards it is a "
                         + "follower, and it can become a candidate again only in a later term, "
                         + "even after a restart, so it never wins that term. Hence each server’s "

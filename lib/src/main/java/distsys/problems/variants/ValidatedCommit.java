@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 
 /**
  * Lesson 50b's snapshots with validation (Kung and Robinson, 1981, section 3), and which aborts
- * they need. The run with a report is from Fekete, O'Neil and O'Neil, 2004, example 1.3.
+ * they need. The run with a report is adapted from Fekete, O'Neil and O'Neil, 2004, example 1.3.
  */
 final class ValidatedCommit {
 
@@ -184,11 +184,12 @@ final class ValidatedCommit {
 
     static Variant unreadWrites() {
         return Variant.unsafe("fewer-aborts", DATABASE,
-                "A colleague notes that test (b) often aborts for one dependency, which is not "
-                        + "yet a cycle. So the database now remembers the keys that every "
-                        + "committed transaction has read, even one that wrote nothing. A "
-                        + "transaction T faces test (b) only if a transaction that has committed "
-                        + "since T began has read a key that T writes. Test (a) and rule 3 stay.",
+                "A colleague notes that test (b) often aborts a transaction because of a single "
+                        + "dependency, although it takes a cycle to break serializability. So the "
+                        + "database now remembers which keys each committed transaction has read, "
+                        + "even if it wrote nothing. A transaction T faces test (b) only if a "
+                        + "transaction that has committed since T began has read a key that T "
+                        + "writes. Test (a) and rule 3 stay.",
                 "All three have committed, and no serial order explains what they read.",
                 "At first x and y each have a version of time 0. Ann and Bob both read x. Ann "
                         + "writes x and commits. A report then begins, and reads her x and the old "

@@ -63,9 +63,9 @@ final class WaitedTimestamps {
                     "The server waits until its earliest is greater than the timestamp (the "
                             + "commit wait). It then makes the writes visible and sends a "
                             + "receipt. The transaction ends when the client gets the receipt."),
-            "Every interval contains the true time, which may be anywhere within it. Widths "
-                    + "vary from node to node and over time. Messages and work may take any time, "
-                    + "however short or long. No message is lost or duplicated, and no node "
+            "Every interval contains the true time, which may be anywhere within it. Widths vary "
+                    + "from node to node and over time. Messages and work may take any amount of "
+                    + "time, however short or long. No message is lost or duplicated, and no node "
                     + "crashes.",
             "If one transaction ends before another begins, in true time, then the first has the "
                     + "smaller timestamp.");
@@ -138,23 +138,24 @@ final class WaitedTimestamps {
 
     static Variant middle() {
         return Variant.unsafe("middle-timestamp", TIMESTAMPS,
-                "Customers complain that the times on their receipts run late. A colleague has "
-                        + "the server take the middle of its interval as the timestamp. The commit "
-                        + "wait stays exactly as long as before: the server waits until its "
-                        + "earliest is greater than the latest that it read in rule 2.",
+                "Customers complain that their timestamps tend to be ahead of the true time. A "
+                        + "colleague has the server take the midpoint of its interval as the "
+                        + "timestamp. The commit wait stays exactly as long as before: the server "
+                        + "waits until its earliest is greater than the latest that it read in "
+                        + "rule 2.",
                 "Bob began after Ann’s transaction had ended, but his timestamp, 100, is smaller "
                         + "than her 101.",
-                "Ann’s request reaches server A at true time 101 ms, when A’s interval is "
-                        + "[100, 102], so she gets 101. A waits until 104, when its earliest has "
-                        + "passed 102. Bob’s request reaches server B at 107, when B’s interval is "
-                        + "[93, 107], so he gets 100. The wait puts Ann’s timestamp in the past, "
-                        + "but a middle can lie in the past too, and A’s wait allows only for the "
-                        + "width of its own interval, not B’s.",
+                "Ann’s request reaches server A at true time 101 ms, when A’s interval is [100, "
+                        + "102], so she gets 101. A waits until 104, when its earliest has passed "
+                        + "102. Bob’s request reaches server B at 107, when B’s interval is [93, "
+                        + "107], so he gets 100. The wait puts Ann’s timestamp in the past, but a "
+                        + "midpoint can be in the past too, and A’s wait allows only for the width "
+                        + "of its own interval, not B’s.",
                 List.of("One transaction goes through its whole commit wait, and ends before a "
                                 + "second begins.",
                         "The second one’s interval is wider than the first one’s, and both "
                                 + "contain the true time.",
-                        "The second one’s middle is so far behind the true time that it is not "
+                        "The second one’s midpoint is so far behind the true time that it is not "
                                 + "greater than the first one’s timestamp."),
                 search(Source.SERVER_MIDDLE), search(Source.SERVER_LATEST));
     }
