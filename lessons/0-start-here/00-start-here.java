@@ -426,7 +426,7 @@ class Caller extends Node<Caller.Msg> {
 // separates some nodes from the others, is a **partition**. A message is lost if the cable is out when it is sent, or when it is due to
 // arrive.
 //
-// Ann calls the office at 10 ms, Bob at 40 ms and Cem at 70 ms, so nobody calls during the partition. Every message takes 10 ms, and each
+// Ann calls the office at 10 ms, Bob at 40 ms and Cem at 70 ms, so no one calls during the partition. Every message takes 10 ms, and each
 // caller waits 40 ms for an answer. Who times out?
 
 // %%
@@ -603,7 +603,7 @@ once.touch().title("Can one slow message save both additions?")
 // | Ann reads and writes, then Bob reads and writes; or the other way round (2 orders) | 2 |
 // | both read, in either order; then both write, in either order (4 orders) | 1 |
 //
-// We can draw all the orders at once as a graph of states. A **state** is everything that determines what can happen next: the number in
+// We can draw all the orders together as a graph of states. A **state** is everything that determines what can happen next: the number in
 // the store, how far each client has got, and the value that a client has read but not yet used.
 
 // %% jupyter={"source_hidden": true}

@@ -1039,9 +1039,9 @@ grade("15-lock", QueueLock.class)
 // **Evidence.** Proofs: short ones in the text, and the bound in the appendix. One worked example, the lock. No implementation and no
 // measurement; all measurements in lesson 15 are ours.
 //
-// **What would break it.** If links reorder messages, two processes can hold the lock at once. If one process falls silent, no process ever
-// gets the lock again. After a telephone call, the total order can contradict what people saw, unless the physical clocks are good enough.
-// And if a clock is set back, the events of one process get out of order.
+// **What would break it.** If links reorder messages, two processes can hold the lock at the same time. If one process falls silent, no
+// process ever gets the lock again. After a telephone call, the total order can contradict what people saw, unless the physical clocks are
+// good enough. And if a clock is set back, the events of one process get out of order.
 //
 // **Score yourself**, one point for each of these:
 //

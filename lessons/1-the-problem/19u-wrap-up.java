@@ -19,7 +19,7 @@ lesson("19u-wrap-up", "0.1")
 //
 // | | |
 // |---|---|
-// | **Time** | @reading · exercises 25–30 min · optional: the puzzle, other questions, and the reading (60 min) |
+// | **Time** | @reading · exercises 30–35 min · optional: the puzzle, other questions, and the reading (60 min) |
 // | **Needs** | [00](../0-start-here/00-start-here.ipynb): lost updates · [13](13-rpc-and-threads.ipynb): retries · [14](14-failure-modes.ipynb): timeouts and quorums · [19b](19b-overload.ipynb): overload · [15](15-time-and-clocks.ipynb): clocks |
 // | **Goals** | match a remedy to a fault; build a run that breaks a duplicate filter; work out a timeout, a clock's error and an event's stamps by hand |
 // | **Assumptions** | *network:* loses, delays and duplicates messages · *nodes:* crash, but never lie · *clocks:* drift |
@@ -230,12 +230,16 @@ distsys.problems.Problems.named("retries", 22)
 distsys.problems.Problems.named("timeouts", 19)
 
 // %% tags=["recorded"]
-// Problem: How wrong is this clock?
-distsys.problems.Problems.named("clock-offset", 19)
-
-// %% tags=["recorded"]
 // Problem: Stamp this diagram
 distsys.problems.Problems.named("stamps", 19)
+
+// %% [markdown]
+// In a design review, someone will propose to change a rule. Decide whether the next change is safe, and convince yourself before you
+// compare. **Another one** has more such changes; some are safe, and some are not.
+
+// %% tags=["recorded", "optional"]
+// Problem: A proposed change
+distsys.problems.Problems.named("variants-1", 24)
 
 // %% [markdown]
 // **Optional:** in this puzzle, try to rebuild the worst run of [lesson 00](../0-start-here/00-start-here.ipynb) from memory.

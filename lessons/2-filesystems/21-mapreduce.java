@@ -472,6 +472,13 @@ grade("21-index", Index.class)
 //
 // You are now ready for [the reading](#The-reading), the paper itself.
 //
+// The problem below is optional practice.
+
+// %% tags=["recorded"]
+// Problem: A worker crashes
+distsys.problems.Problems.named("map-reduce", 21)
+
+// %% [markdown]
 // ## The next problem
 //
 // Your index contains no code for failures, because the master handles them all. But how does it know what has been lost? A worker may die

@@ -19,7 +19,7 @@ lesson("29u-wrap-up", "0.1")
 //
 // | | |
 // |---|---|
-// | **Time** | @reading · exercises 25–30 min · optional: the puzzle, other questions, and the reading (75 min) |
+// | **Time** | @reading · exercises 30–35 min · optional: the puzzle, other questions, and the reading (75 min) |
 // | **Needs** | [59](../5-consistency/59-replication-and-failover.ipynb): failover · [20](20-google-file-system.ipynb): GFS · [21](21-mapreduce.ipynb) and [22](22-lab-mapreduce.ipynb): MapReduce |
 // | **Goals** | choose between fencing, leases and re-execution; build a run that breaks a failover; work out what a GFS reader sees |
 // | **Assumptions** | servers crash, and disks may refuse a write · messages may be late or lost · the controller or master never fails |
@@ -212,6 +212,10 @@ distsys.problems.Problems.named("gfs-run", 29)
 // Problem: A frequent key
 distsys.problems.Problems.named("skew", 29)
 
+// %% tags=["recorded", "optional"]
+// Problem: A proposed change
+distsys.problems.Problems.named("variants-2", 24)
+
 // %% [markdown]
 // **Optional:** in [lesson 20](20-google-file-system.ipynb), an old version number gives a stale replica away. But if a replica doesn't
 // confirm the new number, the master cannot know which one it has. So the master below raises the number once more. Is that needed?
@@ -221,11 +225,7 @@ distsys.problems.Problems.named("skew", 29)
 distsys.levels.Levels.named("silent-server")
 
 // %% [markdown]
-// The next two problems revisit clocks, from the first unit.
-
-// %% tags=["recorded"]
-// Problem: Stamp this diagram
-distsys.problems.Problems.named("stamps", 29)
+// The next problem revisits clocks, from the first unit.
 
 // %% tags=["recorded"]
 // Problem: How wrong is this clock?

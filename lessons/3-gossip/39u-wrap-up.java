@@ -17,7 +17,7 @@ lesson("39u-wrap-up", "0.1")
 //
 // | | |
 // |---|---|
-// | **Time** | @reading · exercises 25–30 min · optional: other questions, and the reading (45 min) |
+// | **Time** | @reading · exercises 30–35 min · optional: other questions, and the reading (45 min) |
 // | **Needs** | [30](30-epidemics.ipynb): epidemics · [31](31-swim.ipynb): SWIM · [33](33-lab-global-counter.ipynb): counters |
 // | **Goals** | trace gossip and SWIM by hand; build a run that breaks a faulty merge; decide which data may travel by gossip |
 // | **Assumptions** | *network:* loses, delays and duplicates messages, and is partitioned · *nodes:* crash, but do not lie · *timing:* any timeout may be wrong |
@@ -152,12 +152,12 @@ distsys.problems.Problems.named("swim", 39)
 // Problem: Break the counter
 distsys.problems.Problems.named("miscount", 39)
 
-// %% [markdown]
-// The next two come from earlier units.
+// %% tags=["recorded", "optional"]
+// Problem: A proposed change
+distsys.problems.Problems.named("variants-3", 24)
 
-// %% tags=["recorded"]
-// Problem: Dead or slow?
-distsys.problems.Problems.named("timeouts", 43)
+// %% [markdown]
+// The next one comes from an earlier unit.
 
 // %% tags=["recorded"]
 // Problem: What do GFS readers see?

@@ -607,6 +607,13 @@ byCoin
 //
 // [The reading](#The-paper) is the nine-page paper, with a gentler tour to read first.
 //
+// The problem below is optional practice.
+
+// %% tags=["recorded"]
+// Problem: Is the outcome still open?
+distsys.problems.Problems.named("flp", 40)
+
+// %% [markdown]
 // ## The next problem
 //
 // We now know what servers can promise each other: they never disagree, and they make progress when the network lets them. Raft is not

@@ -20,7 +20,7 @@ lesson("49u-wrap-up", "0.1")
 //
 // | | |
 // |---|---|
-// | **Time** | @reading · exercises 25–35 min · optional: the puzzle, other questions, and the reading (90 min) |
+// | **Time** | @reading · exercises 35–45 min · optional: the puzzle, other questions, and the reading (90 min) |
 // | **Needs** | [41](41-commit-protocols.ipynb): two-phase commit · [44](44-raft-election.ipynb), [45](45-raft-log.ipynb), [46](46-lab-raft.ipynb): Raft · [40](40-consensus-and-flp.ipynb): FLP |
 // | **Goals** | compare Raft, Paxos and two-phase commit; work out the past and future of Raft logs; tell a safety bug from a liveness bug |
 // | **Assumptions** | network: loses, delays, duplicates, reorders · processes: crash and restart with their disk · timing: matters only for progress |
@@ -253,6 +253,14 @@ distsys.problems.Problems.named("log-run", 49)
 // Problem: Lose a committed entry
 distsys.problems.Problems.named("broken-raft", 49)
 
+// %% tags=["recorded", "optional"]
+// Problem: Chosen or not?
+distsys.problems.Problems.named("paxos", 49)
+
+// %% tags=["recorded", "optional"]
+// Problem: A proposed change
+distsys.problems.Problems.named("variants-4", 24)
+
 // %% [markdown]
 // **Optional:** in this puzzle, you play the network against a Raft election with one changed rule.
 
@@ -261,11 +269,7 @@ distsys.problems.Problems.named("broken-raft", 49)
 distsys.levels.Levels.named("old-terms")
 
 // %% [markdown]
-// The next two come from earlier units, and the last is a design choice.
-
-// %% tags=["recorded"]
-// Problem: Alive, suspect or dead?
-distsys.problems.Problems.named("swim", 48)
+// The next one comes from an earlier unit, and the last is a design choice.
 
 // %% tags=["recorded"]
 // Problem: Counting by gossip

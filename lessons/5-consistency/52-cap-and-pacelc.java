@@ -540,6 +540,13 @@ grade("52-pacelc", MyClassifier.class)
 // 4. They keep serving two regions whichever server is cut off. The other store depends on its primary.
 // </details>
 //
+// The problem below is optional practice.
+
+// %% tags=["recorded"]
+// Problem: Consistent, available or neither?
+distsys.problems.Problems.named("cap", 52)
+
+// %% [markdown]
 // ## The next problem
 //
 // Only one of our stores accepted writes on both sides of the partition. It paid when the partition healed: of two acknowledged writes to a

@@ -16,7 +16,7 @@ lesson("69u-wrap-up", "0.1")
 //
 // | | |
 // |---|---|
-// | **Time** | @reading · exercises 25–30 min · optional: the puzzle, other questions, and the reading (60 min) |
+// | **Time** | @reading · exercises 30–35 min · optional: the puzzle, other questions, and the reading (60 min) |
 // | **Needs** | [50](50-consistency-models.ipynb): consistency models · [60](60-lab-kv.ipynb): a store on Raft · [52](52-cap-and-pacelc.ipynb): CAP · [56](56-dynamo-and-cassandra.ipynb): Dynamo · [50b](50b-isolation-levels.ipynb): isolation · [58](58-spanner.ipynb): Spanner |
 // | **Goals** | build a run with a stale read; list the results that an isolation level allows; compute Spanner's timestamps; choose a guarantee for an application |
 // | **Assumptions** | network: delays, partitions · processes: do not crash in the experiment · clocks: agree, except in the Spanner problem |
@@ -206,6 +206,10 @@ distsys.problems.Problems.named("isolation", 69)
 // Problem: Spanner’s timestamps
 distsys.problems.Problems.named("spanner", 69)
 
+// %% tags=["recorded", "optional"]
+// Problem: A proposed change
+distsys.problems.Problems.named("variants-5", 24)
+
 // %% [markdown]
 // **Optional:** in this puzzle, a Raft leader skips the log for reads, and instead asks whether it still leads. Each round of asking has a
 // number, so that an old reply does not count.
@@ -215,15 +219,11 @@ distsys.problems.Problems.named("spanner", 69)
 distsys.levels.Levels.named("tea-or-coffee")
 
 // %% [markdown]
-// The next two problems come from earlier units, and the last is a design choice.
+// The next problem comes from an earlier unit, and the last is a design choice.
 
 // %% tags=["recorded"]
 // Problem: Can these logs arise?
 distsys.problems.Problems.named("logs-arise", 68)
-
-// %% tags=["recorded"]
-// Problem: A worker crashes
-distsys.problems.Problems.named("map-reduce", 68)
 
 // %% tags=["recorded"]
 // Problem: Design a car-sharing service

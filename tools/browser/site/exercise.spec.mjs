@@ -62,6 +62,21 @@ test('the screen loads on request, shows its task without Java, and follows the 
   await expect(screen).toHaveCount(0);
 });
 
+test('lab 46 can be started from the paper, with a contract in place of its stages and help', async ({ page }) => {
+  const screen = page.locator('.ex-screen'), guidance = screen.locator('.ex-stages, .ex-statement, .ex-help').filter({ visible: true });
+  await page.goto('exercises/46-raft-election/46-raft-election.html', { waitUntil: 'commit' });
+  await expect(guidance).toHaveCount(3);
+  await press(screen, 'Start from the paper');
+  await expect(editorOf(page)).toContainText('@FromThePaper');
+  await expect(editorOf(page)).not.toContainText('RequestVote');
+  await expectSeen(screen.getByRole('heading', { name: 'The contract' }));
+  await expect(guidance).toHaveCount(0);
+  await expectAccessible(screen);
+  await press(screen, 'Undo');
+  await expect(guidance).toHaveCount(3);
+  await expect(screen.getByText('The contract')).toBeHidden();
+});
+
 test('an assignment’s address leads to its part of a lab, and the class’s button stays with that part', async ({ page }) => {
   const part = page.locator('.ex-parts [aria-current]');
   await page.goto('exercises/46-raft-log/46-raft-log.html', { waitUntil: 'commit' });

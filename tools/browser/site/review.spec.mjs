@@ -63,6 +63,32 @@ test('on a phone, a missed problem survives two tabs and an import, and returns 
   expect([...server.requested].filter((path) => /jvm\/|packs\//.test(path))).toEqual([]);
 });
 
+test('a proposed change counts once the learner has scored their own run', async ({ page }) => {
+  const typed = '<b>A</b> crashes\nB restarts', reviewed = async () => (await savedProgress(page)).review?.['variants-1'];
+  await page.goto(WRAP_UP);
+  let card = await cardOf(page, 'variants-1');
+  await press(card, 'Compare with our answer');
+  await expectSeen(card.getByText('Choose your verdict first'));
+  await card.getByRole('textbox').fill(typed);
+  await card.getByLabel('It is not safe.').check();
+  await press(card, 'Compare with our answer');
+  await expect(card.locator('[data-tone=right] img.ds-run')).toBeVisible();
+  await expectAccessible(card);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+  await poll(async () => Object.values((await savedProgress(page)).attempts ?? {}).some((one) => one.isShown)).toBe(true);
+  expect(await reviewed(), 'a verdict alone could be a guess').toBeUndefined();
+  await page.reload();
+  card = await cardOf(page, 'variants-1');
+  await expect(card.getByRole('textbox')).toHaveValue(typed);
+  await press(card, 'I had all of that');
+  await poll(async () => Object.values(await reviewed() ?? {})).toEqual([true]);
+  await press(card, 'Another one');
+  await card.getByLabel('It is not safe.').check();
+  await press(card, 'Compare with our answer');
+  await expect(card.locator('[data-tone=wrong]')).toContainText('It is still safe.');
+  await poll(async () => Object.values(await reviewed())).toEqual([false]);
+});
+
 test('the page of progress lists results, and asks a lesson’s questions', async ({ page }) => {
   await page.goto('progress.html');
   await page.evaluate(async () => (await import('/copy/run/record.js')).record({

@@ -24,9 +24,10 @@ export function stopEngine() {
 export const ask = (line) => engine.ask(line);
 
 /** Shows an output, connects it as a notebook would, and returns its first live element other than a report's card. */
-export async function show(page, name) {
+export async function show(page, name, beforeConnecting = () => {}) {
   await page.exposeFunction('askEngine', ask);
   await page.setContent(`<!doctype html><html lang="en"><title>An output</title><main>${JSON.parse(await ask(name))}</main></html>`);
+  await beforeConnecting();
   const live = readFileSync(join(root, 'web/shared/live.js'), 'utf8');
   await page.addScriptTag({ type: 'module', content: `${live}\nwatch((element) => connect(element, askEngine, document));` });
   return page.locator('distsys-live:not([name^=report])').first();

@@ -132,8 +132,11 @@ test('in a cluster view, a reader loses a message, starts over, and crashes and 
 });
 
 test('a knob follows the arrow keys', async ({ page }) => {
-  const card = await show(page, 'knob');
-  await card.getByRole('slider').press('ArrowRight');
+  // The reader is on the page's own slider (early-slider.js) when the engine's replaces it.
+  const card = await show(page, 'knob', () => page.locator('.ds-knob').evaluate((bar) =>
+    bar.appendChild(Object.assign(document.createElement('input'), { type: 'range' })).focus()));
+  await expect(card.locator('.ds-row').getByRole('slider')).toBeFocused();
+  await page.keyboard.press('ArrowRight');
   await expect(card.locator('.ds-result')).toContainText('The slope is 4');
   await expectAccessible(card, { strict: true });
 });

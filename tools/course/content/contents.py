@@ -45,6 +45,7 @@ class Lesson:
     needs: tuple[str, ...] = ()  # the numbers of the lessons that its Needs row names
     optional_exercises: tuple[str, ...] = ()  # tagged so; they count for no tick, so a finished lesson can gain one and stay finished
     problems: tuple[str, ...] = ()  # their ids; trying them all finishes a lesson without exercises
+    optional_problems: tuple[str, ...] = ()  # tagged like those exercises, and not among `problems`
     titles: dict[str, str] = field(default_factory=dict, compare=False)  # by exercise
 
     @property
@@ -148,7 +149,9 @@ def lesson(file: Path) -> Lesson:
                   titles={exercise: own["exercise"] for exercise, own in noted.items() if own.get("exercise")},
                   further_exercises=tuple(exercise for exercise in dict.fromkeys(exercises) if exercise not in in_core),
                   question=" ".join(question[1].split()) if question else "", needs=needs("\n".join(prose)),
-                  optional_exercises=tuple(sorted(optional)), problems=tuple(cell.problem for cell in code if cell.problem))
+                  optional_exercises=tuple(sorted(optional)),
+                  problems=tuple(cell.problem for cell in code if cell.problem and "optional" not in cell.tags),
+                  optional_problems=tuple(cell.problem for cell in code if cell.problem and "optional" in cell.tags))
 
 
 def notebooks(folder: Path = NOTEBOOKS) -> list[Path]:

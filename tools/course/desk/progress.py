@@ -246,7 +246,8 @@ def forget(name: str, lessons: list[Lesson], desk: Path) -> Part:
 
 def is_own(item: str, lesson: Lesson, lessons: list[Lesson]) -> bool:
     """Whether this id of the review belongs to no other lesson."""
-    return item.startswith(f"{number_of(lesson.name)}:") or [each for each in lessons if item in each.problems] == [lesson]
+    having = [each for each in lessons if item in each.problems + each.optional_problems]
+    return item.startswith(f"{number_of(lesson.name)}:") or having == [lesson]
 
 
 def told(name: str, forgotten: Part) -> str:

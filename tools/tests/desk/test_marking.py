@@ -13,7 +13,7 @@ from ..depth import needs_node
 from ..site.test_tab import in_node
 
 PARTS = [part for item in practice.items([lesson for lesson in contents.lessons() if lesson.problems], NOTEBOOKS)
-         for problem in item.get("problems", []) for part in problem["parts"]]
+         for problem in item.get("problems", []) for part in problem["parts"] if part["form"] != "argument"]  # no program marks those
 TYPED = [part for part in PARTS if not part["offered"]]
 
 

@@ -27,8 +27,9 @@ final class CommitInterview {
                 .mapToObj(seed -> new Told(seed, 2, 1 + seed % 4)).toList();
         return new Plan<>("Take a coordinator and two or more participants. Messages may be "
                 + "delayed, reordered, duplicated or lost. A node may crash between any two lines, "
-                + "and restart with what it has synced; it then calls recover. finish saves and "
-                + "syncs an outcome, and patience calls late unless the node has finished by then.",
+                + "and may lose any write that it had not synced. It restarts as a new object, and "
+                + "calls recover. The call finish saves and syncs an outcome, tell sends to all other "
+                + "participants, and patience calls late unless the node has finished by then.",
                 List.of("It is all or nothing: no node commits while another aborts."),
                 Set.of("outcomes-differ"),
                 trial -> CommitExercise.works(trial, Transaction.of(trial, Weather.CALM)),

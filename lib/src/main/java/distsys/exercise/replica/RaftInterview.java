@@ -23,9 +23,12 @@ final class RaftInterview {
     private RaftInterview() {}
 
     static Plan<Node<?>> plan() {
-        return new Plan<>("Take three or five servers. Messages may be delayed, reordered, "
-                + "duplicated or lost, and a timer may fire late. A server may crash between any two "
-                + "lines, and restart with what it has synced.",
+        return new Plan<>("A run may have three servers or five; some changes need five. Messages "
+                + "may be delayed, reordered, duplicated or lost, and a timer may fire late. A server "
+                + "may crash between any two lines. It restarts as a new object, and may have lost "
+                + "any write that it had not synced. The guarantees are about the calls leads(term) "
+                + "and commit(index, command). A client’s command arrives in propose, after sets or "
+                + "restarts a timer, and the servers’ indexes count from 0. Ignore any snapshots.",
                 List.of("No term has two leaders.",
                         "No two servers ever commit different commands at the same index."),
                 Set.of("two-leaders-one-term", "servers-disagree"),

@@ -93,7 +93,8 @@ public record InterviewPapers(String lab, Interviewed.Plan<?> plan, List<Student
                 + "with − are removed, and lines with + are added. <b>Describe a run in which the "
                 + "changed code breaks a guarantee.</b> Say which faults strike and which messages "
                 + "arrive, in order; at which step the change matters; and what the original does "
-                + "there. The guarantees are:</p><ul>" + guarantees + "</ul><p>"
+                + "there. Start from new nodes; you may sum up routine steps, as in “n0 wins term 1” "
+                + "or “all vote yes”. The guarantees are:</p><ul>" + guarantees + "</ul><p>"
                 + xml(plan.faults()) + "</p>" + questions(student, false)
                 + listing("Your code", student.name(), student.own())
                 + listing("Our code", student.name(), student.reference()) + "</article>\n";
@@ -116,7 +117,7 @@ public record InterviewPapers(String lab, Interviewed.Plan<?> plan, List<Student
         return IntStream.range(0, all.size()).mapToObj(at -> {
             InterviewQuestion question = all.get(at);
             boolean isOwn = at < student.own().questions().size();
-            String answer = !isKey ? Printout.lines(at == 0 ? 14 : 11)
+            String answer = !isKey ? Printout.lines(at == 0 ? 13 : 11)
                     : "<p>" + xml(question.outcome()) + "</p>" + question.run().html();
             return "<section><h2>%d. In <code>%s</code>, in %s code%s</h2>%s%s</section>".formatted(
                     at + 1, xml(question.method()), isOwn ? isKey ? "their" : "your" : "our",

@@ -19,7 +19,7 @@ public interface Interviewed extends Exercise {
     /**
      * Where to look for questions, and what to tell the student.
      *
-     * @param faults        what may go wrong, in sentences
+     * @param faults        what may go wrong, and what the library's calls do, in sentences
      * @param guarantees    the safety properties that a run may break, a sentence each
      * @param harms         the ids of the violations that break one of those. A check also fails
      *                      for lesser reasons, such as too many messages

@@ -1,8 +1,8 @@
 // A knob's slider. While the engine works on one value, only the latest of those that the slider passes is kept.
 
 const bar = host.querySelector(".ds-knob"), result = host.querySelector(".ds-result"), status = statusLine(), value = make("b", {});
-// The reader may have moved the page's own slider while the engine was starting: web/shared/early-slider.js.
-const early = memory.knob, hadFocus = early?.isFocused();
+// The reader may have focused or moved the page's own slider while the engine was starting: web/shared/early-slider.js.
+const early = memory.knob, hadFocus = bar.contains(document.activeElement) || early?.isFocused();
 const slider = make("input", {type: "range", min: 0, max: hello.values.length - 1, value: early?.index ?? hello.start,
   "aria-label": hello.label, ...OURS});
 delete memory.knob;

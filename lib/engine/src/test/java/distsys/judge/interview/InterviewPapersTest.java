@@ -1,0 +1,71 @@
+package distsys.judge.interview;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import distsys.judge.edits.AnswerCode;
+import distsys.judge.edits.SourceEdit;
+import distsys.judge.interview.InterviewPapers.Source;
+import distsys.judge.interview.InterviewPapers.Student;
+import distsys.judge.interview.InterviewQuestion.Row;
+import distsys.see.view.PrintedRun;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+class InterviewPapersTest {
+
+    private static final AnswerCode CODE = new AnswerCode("", """
+            public class Till implements java.util.function.IntUnaryOperator {
+                int total;
+                void save() {}
+                void send(int value) {}
+                public int applyAsInt(int price) {
+                    if (price < 0) return total;
+                    total += price;
+                    save();
+                    send(total);
+                    return total;
+                }
+            }
+            """, "", "Till");
+
+    @Test void anExcerptMarksOnlyWhatChanges() {
+        assertEquals(List.of("−6", "−7", "−8", "−8 +0"), AskableEdits.of(CODE).stream()
+                .filter(edit -> edit.kind() != SourceEdit.Kind.ALWAYS)
+                .map(edit -> InterviewQuestion.excerptOf(edit, CODE).stream()
+                        .filter(row -> !row.sign().isEmpty()).map(row -> row.sign() + row.number())
+                        .collect(Collectors.joining(" ")))
+                .sorted().toList());
+    }
+
+    @Test void theGateSwitchesBetweenTheChangeAndTheOriginal() throws ReflectiveOperationException {
+        SourceEdit noGuard = AskableEdits.of(CODE).stream()
+                .filter(edit -> edit.kind() == SourceEdit.Kind.DELETED && edit.line() == 6)
+                .findFirst().orElseThrow();
+        var till = (IntUnaryOperator) ChangeGate.around(noGuard, CODE).compile().getConstructor()
+                .newInstance();
+        ChangeGate.whileOpenIf(() -> false, () -> assertEquals(0, till.applyAsInt(-5)));
+        assertEquals(-5, till.applyAsInt(-5));
+    }
+
+    @Test void whatASubmissionSaysStaysTextAndTheRunStaysInTheKey() {
+        String markup = "<b x=\"'><script>";
+        var run = new PrintedRun(List.of(new PrintedRun.Line(markup, markup, markup, true)),
+                "SECRET" + markup, markup);
+        var source = new Source(markup, List.of(new InterviewQuestion(markup, markup,
+                List.of(new Row(markup, 1, markup)), "SECRET" + markup, run)));
+        var plan = new Interviewed.Plan<>("", List.of(), Set.of(), null, null, null, List.of());
+        var all = new InterviewPapers("46", plan,
+                List.of(new Student(markup, source, source, markup)));
+        String papers = all.papers(), key = all.key("");
+        for (String page : List.of(papers, key)) {
+            assertFalse(page.contains("<script") || page.contains("<b x"), page);
+        }
+        assertFalse(papers.contains("SECRET") || papers.contains("SOLUTION"));
+        assertTrue(key.contains("SECRET") && key.contains("SOLUTION"));
+    }
+}

@@ -1,0 +1,93 @@
+package distsys.problems;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import distsys.Depth;
+import distsys.problems.Catalog.Kind;
+import distsys.problems.Exam.Slot;
+import distsys.see.problem.Ordering;
+import distsys.see.problem.Problem;
+import distsys.see.problem.ProblemSheet;
+import distsys.see.problem.ProblemSheet.Entry;
+import java.util.List;
+import java.util.Random;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class ExamTest {
+
+    private static final Pattern POINTS = Pattern.compile("\\((\\d+) points?\\)");
+
+    @Test void anExamFitsItsTimeAndCoversItsUnits() {
+        for (int seed = 1; seed <= Depth.of(60, 2_000); seed++) {
+            var random = new Random(seed);
+            List<Integer> units = random.ints(1, 6).limit(4).distinct().sorted().boxed().toList();
+            int minutes = units.size() * random.nextInt(20, 50);
+            List<Slot> slots = new Exam(units, minutes, List.of(), List.of("swim"), seed).slots;
+            List<Kind> kinds = slots.stream().map(Slot::kind).toList();
+            int taken = kinds.stream().mapToInt(Kind::minutes).sum();
+            String about = "seed " + seed + ": " + kinds.stream().map(Kind::id).toList();
+            assertTrue(taken <= minutes && taken > minutes - Catalog.ARGUED_MINUTES, about);
+            assertEquals(units, kinds.stream().map(Kind::unit).distinct().sorted().toList(), about);
+            assertTrue(kinds.getLast().isArgued() && !kinds.getFirst().isArgued(), about);
+            assertFalse(kinds.contains(Catalog.named("swim")), about);
+        }
+    }
+
+    @Test void versionsDifferOnlyInTheirInstances() {
+        List<List<Entry>> both = exam().versions(2);
+        List<Entry> first = both.getFirst(), second = both.getLast();
+        assertTrue(first.stream().anyMatch(entry -> entry.kind().equals("paxos")));
+        for (int at = 0; at < first.size(); at++) {
+            assertEquals(first.get(at).kind(), second.get(at).kind());
+            if (Catalog.named(first.get(at).kind()).isArgued()) continue;
+            assertNotEquals(first.get(at).problem().text(), second.get(at).problem().text());
+        }
+        assertEquals(new ProblemSheet("", 40, first).key(""),
+                new ProblemSheet("", 40, exam().versions(1).getFirst()).key(""));
+    }
+
+    @Test void theSharesOfEachKindAddUpToItsPoints() {
+        for (Kind kind : Catalog.ALL) {
+            if (kind.isArgued() && kind.unit() > 1) continue;
+            Problem problem = kind.deal(1, 1).problems().getFirst();
+            String key = new ProblemSheet("", 10, List.of(new Entry("", "", problem, kind.minutes())))
+                    .key("");
+            int[] points = POINTS.matcher(key).results()
+                    .mapToInt(found -> Integer.parseInt(found.group(1))).toArray();
+            int shares = kind.isArgued() ? 3 : problem.parts().size();
+            assertEquals(shares == 1 ? 1 : 1 + shares, points.length, kind.id());
+            assertEquals((shares == 1 ? 1 : 2) * kind.minutes(), IntStream.of(points).sum());
+        }
+    }
+
+    @Test void aKeyHasAColumnForEachRightOrder() {
+        var anyTwo = new Ordering("Any two?", List.of("<a>", "b", "c"),
+                taken -> taken.size() < 2 ? Ordering.Verdict.OPEN : Ordering.Verdict.SOLVED, "");
+        var sheet = new ProblemSheet("<i>", 0, List.of(new Entry("", "", new Problem().ask(anyTwo), 0)));
+        String key = sheet.key("");
+        assertTrue(key.contains("any of these 6 columns"), key);
+        assertEquals(3 * 7, key.split("<td").length - 1);
+        assertFalse(Pattern.compile("<a>|<i></").matcher(key + sheet.sheet()).find());
+    }
+
+    @Test void anImpossibleExamIsRefused() {
+        assertTrue(refusal(List.of(3), 180, List.of()).contains("for only"));
+        assertTrue(refusal(List.of(4), 10, List.of("paxos", "flp")).contains("take 15 minutes"));
+        assertTrue(refusal(List.of(4), 60, List.of("paxo")).contains("no problem \"paxo\""));
+    }
+
+    private static Exam exam() {
+        return new Exam(List.of(1), 40, List.of("paxos"), List.of(), 7);
+    }
+
+    private static String refusal(List<Integer> units, int minutes, List<String> required) {
+        return assertThrows(IllegalArgumentException.class,
+                () -> new Exam(units, minutes, required, List.of(), 1)).getMessage();
+    }
+}
