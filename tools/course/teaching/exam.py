@@ -1,14 +1,19 @@
 """exam: a midterm or a final in several versions, with their keys. See docs/exams.md."""
 
+import re
+from pathlib import Path
 from string import ascii_uppercase
 
 from ..base.cli_parser import Parser
 from ..base.failure import WRONG_USE, YES, Failure
+from ..base.say import counted, progress
 from . import printing
 
 USUAL = {"midterm": ([1, 2, 3], 75), "final": ([1, 2, 3, 4, 5], 120)}  # units, minutes
 MINUTES = range(10, 241)
 MOST_VERSIONS = 8
+# In a key: distsys.see.problem.ProblemSheet.
+CHANGE = re.compile(r"A proposed change.*?<code[^>]*>([a-z0-9-]+)</code>")
 
 
 def parser() -> Parser:
@@ -26,11 +31,23 @@ def parser() -> Parser:
                         metavar="KIND", help="kinds of problem that it must have, such as paxos; "
                                              "docs/problems.md lists them")
     parser.add_argument("--without", dest="excluded", action="extend", nargs="+", default=[],
-                        metavar="KIND", help="kinds that it must not have")
+                        metavar="KIND", help="kinds, or single proposed changes, that it must not "
+                                             "have; a key names each problem")
     parser.add_argument("--title", help="default: Midterm exam, or Final exam")
     parser.add_argument("--out", default="exams", metavar="FOLDER", help="default: exams")
     printing.add_seed(parser)
     return parser
+
+
+def asked_in_midterms(folder: Path) -> list[str]:
+    """A proposed change has only one version, so a final must not repeat it."""
+    keys = [key.read_text(encoding="utf-8", errors="replace")
+            for key in folder.glob("midterm*-key.html") if key.is_file()]
+    asked = sorted({name for key in keys for name in CHANGE.findall(key)})
+    if asked:
+        progress(f"leaving out {counted(len(asked), 'proposed change')} "
+                 f"that a midterm in {folder} has")
+    return asked
 
 
 def main(arguments: list[str]) -> int:
@@ -46,7 +63,8 @@ def main(arguments: list[str]) -> int:
         raise Failure(f"exam: {min(both)} is named by both --with and --without.", WRONG_USE)
     seed = printing.seed_of("exam", options.seed)
     folder = printing.private_folder("exam", options.out)
-    required, excluded = " ".join(options.required), " ".join(options.excluded)
+    repeats = asked_in_midterms(folder) if options.kind == "final" else []
+    required, excluded = " ".join(options.required), " ".join(options.excluded + repeats)
     settings = (f"--units {units} --minutes {minutes}" + f" --with {required}" * bool(required)
                 + f" --without {excluded}" * bool(excluded))
     note = f"Made with {settings} --seed {seed}. Anyone who knows the seed can print this key."

@@ -35,7 +35,12 @@ class Printing(CommandTest):
                                            "A full answer")
             self.assertRegex(self.read(f"{name}.html"), r"75 minutes for (6[7-9]|7[0-5]) points")
         self.assertNotEqual(self.read("exams/midterm-A.html"), self.read("exams/midterm-B.html"))
-        said = self.course("exam", "final", "--units", "3", code=64).stderr
+        self.course("exam", "final", "--units", "1", "2", "3", "--minutes", "75", "--seed", seed)
+        midterm, final = ({name for key in self.folder.glob(f"exams/{kind}*key.html")
+                           for name in exam.CHANGE.findall(self.read(key))}
+                          for kind in ("midterm", "final"))
+        self.assertTrue(midterm and final and not midterm & final, f"{midterm} {final}")
+        said = self.course("exam", "midterm", "--units", "3", "--minutes", "200", code=64).stderr
         self.assertRegex(said, r"^exam: these units have problems for only \d+ minutes[^\n]*\n$")
 
     @covers("interview")

@@ -6,10 +6,12 @@ import distsys.model.Keyed;
 import distsys.problems.Catalog.Kind;
 import distsys.problems.kinds.Generator;
 import distsys.problems.variants.Variants;
+import distsys.see.problem.Ordering;
 import distsys.see.problem.Problem;
 import distsys.see.problem.ProblemSheet;
 import distsys.see.problem.ProblemSheet.Entry;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -28,23 +30,34 @@ final class Exam {
     private static final double ARGUED_SHARE = 0.4;
     /** No kind takes fewer minutes, so an exam may be up to this much shorter than was asked. */
     private static final int SHORTEST = 6;
-    /** For an instance that no other version has. Some kinds have only a few. */
+    /** For something random that should meet a condition, which may be impossible. */
     private static final int MOST_DRAWS = 20;
     private static final int WRONG_USE = 64;
 
     /** A place on the paper. The versions take its forms in turn. */
-    record Slot(Kind kind, List<Generator<?>> forms) {}
+    record Slot(Kind kind, List<Generator<?>> forms) {
+
+        Generator<?> form(int version) {
+            return forms.get(version % forms.size());
+        }
+    }
 
     final List<Slot> slots = new ArrayList<>();
+    private final List<String> excluded;
     private final Keyed draws;
 
     /**
-     * @param required ids of kinds that it must have, and {@code excluded} those that it must not
+     * @param required ids of kinds that it must have
+     * @param excluded ids of kinds, or of single proposed changes, that it must not have
      * @throws IllegalArgumentException with a sentence, if there is no such exam
      */
     Exam(List<Integer> units, int minutes, List<String> required, List<String> excluded,
             long seed) {
-        Stream.concat(required.stream(), excluded.stream()).forEach(Catalog::named);
+        List<String> changes = Catalog.ALL.stream().filter(Kind::isArgued)
+                .flatMap(kind -> Stream.of(kind.forms())).map(Variants::idOf).toList();
+        Stream.concat(required.stream(), excluded.stream().filter(id -> !changes.contains(id)))
+                .forEach(Catalog::named);
+        this.excluded = excluded;
         draws = Keyed.stream(seed, 0, 0);
         List<Kind> kinds = Catalog.ALL.stream().filter(kind -> !excluded.contains(kind.id()))
                 .filter(kind -> units.contains(kind.unit()) || required.contains(kind.id()))
@@ -69,6 +82,18 @@ final class Exam {
         }
         slots.sort(Comparator.comparing((Slot slot) -> slot.kind().isArgued())
                 .thenComparing(slot -> Catalog.ALL.indexOf(slot.kind())));
+        for (int tries = 0; tries < MOST_DRAWS && !(mixesVerdicts(0) && mixesVerdicts(1)); tries++) {
+            slots.replaceAll(slot -> new Slot(slot.kind(), draws.shuffled(slot.forms())));
+        }
+    }
+
+    /** A proof is harder to write than a run, so no paper should ask for only one of the two. */
+    private boolean mixesVerdicts(int version) {
+        List<Boolean> verdicts = slots.stream().filter(slot -> slot.kind().isArgued())
+                .map(slot -> Variants.isSafe(slot.form(version))).toList();
+        int safe = Collections.frequency(verdicts, true);
+        // With two, a rule that there is one of each would give the second verdict away.
+        return verdicts.size() < 3 || Math.abs(2 * safe - verdicts.size()) <= 2;
     }
 
     /** All that these kinds offer, in random order, but with the units taking turns. */
@@ -88,16 +113,16 @@ final class Exam {
             List<Generator<?>> forms = draws.shuffled(List.<Generator<?>>of(kind.forms()));
             return Stream.of(new Slot(kind, forms.subList(0, 1)));
         }
-        return Variants.forExams(kind.unit()).stream()
+        return Variants.forExams(kind.unit(), excluded).stream()
                 .map(protocol -> new Slot(kind, draws.shuffled(protocol)));
     }
 
-    /** The unit with the fewest minutes so far is next. */
+    /** The unit that has had least of its share is next. */
     private void fill(List<Slot> offered, int limit) {
         while (true) {
             Slot next = offered.stream().filter(slot -> !slots.contains(slot))
                     .filter(slot -> minutes() + slot.kind().minutes() <= limit)
-                    .min(Comparator.comparing(slot -> minutesOf(slot.kind().unit()))).orElse(null);
+                    .min(Comparator.comparing(slot -> covered(slot.kind()))).orElse(null);
             if (next == null) return;
             slots.add(next);
         }
@@ -107,9 +132,12 @@ final class Exam {
         return slots.stream().mapToInt(slot -> slot.kind().minutes()).sum();
     }
 
-    private int minutesOf(int unit) {
-        return slots.stream().map(Slot::kind).filter(kind -> kind.unit() == unit)
-                .mapToInt(Kind::minutes).sum();
+    /** The problems of this sort that its unit has so far, relative to the unit's size. */
+    private double covered(Kind like) {
+        double count = slots.stream().map(Slot::kind)
+                .filter(kind -> kind.unit() == like.unit() && kind.isArgued() == like.isArgued())
+                .count();
+        return count / Catalog.ALL.stream().filter(kind -> kind.unit() == like.unit()).count();
     }
 
     /** The problems of each version. Call it once. */
@@ -119,9 +147,9 @@ final class Exam {
         for (int version = 0; version < count; version++) {
             var entries = new ArrayList<Entry>();
             for (Slot slot : slots) {
-                Generator<?> form = slot.forms().get(version % slot.forms().size());
+                Generator<?> form = slot.form(version);
                 Kind kind = slot.kind();
-                entries.add(new Entry(kind.id(), kind.title(),
+                entries.add(new Entry(kind.isArgued() ? Variants.idOf(form) : kind.id(), kind.title(),
                         fresh(form, texts, kind.isArgued() ? 1 : MOST_DRAWS), kind.minutes()));
             }
             versions.add(entries);
@@ -129,9 +157,24 @@ final class Exam {
         return versions;
     }
 
+    /** If possible, one that no other version has, and whose right orders all fit into the key. */
     private Problem fresh(Generator<?> form, Set<String> texts, int tries) {
-        Problem problem = form.generate(draws.nextLong()).problem();
-        return texts.add(problem.text()) || tries == 1 ? problem : fresh(form, texts, tries - 1);
+        Comparator<Problem> better = Comparator.<Problem, Boolean>comparing(
+                one -> texts.contains(one.text())).thenComparing(Exam::mostOrders);
+        Problem best = null;
+        for (int left = tries; left > 0; left--) {
+            Problem drawn = form.generate(draws.nextLong()).problem();
+            if (best == null || better.compare(drawn, best) < 0) best = drawn;
+            if (!texts.contains(best.text()) && mostOrders(best) <= Ordering.MOST_PRINTED) break;
+        }
+        texts.add(best.text());
+        return best;
+    }
+
+    private static int mostOrders(Problem problem) {
+        return problem.parts().stream()
+                .mapToInt(part -> part instanceof Ordering order ? order.solutions().size() : 0)
+                .max().orElse(0);
     }
 
     /**

@@ -44,8 +44,9 @@ class ExamTest {
         List<Entry> first = both.getFirst(), second = both.getLast();
         assertTrue(first.stream().anyMatch(entry -> entry.kind().equals("paxos")));
         for (int at = 0; at < first.size(); at++) {
+            assertEquals(first.get(at).points(), second.get(at).points());
+            if (!Catalog.ids().contains(first.get(at).kind())) continue;       // a proposed change
             assertEquals(first.get(at).kind(), second.get(at).kind());
-            if (Catalog.named(first.get(at).kind()).isArgued()) continue;
             assertNotEquals(first.get(at).problem().text(), second.get(at).problem().text());
         }
         assertEquals(new ProblemSheet("", 40, first).key(""),

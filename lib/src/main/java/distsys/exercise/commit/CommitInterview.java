@@ -8,7 +8,8 @@ import distsys.judge.interview.Interviewed.Plan;
 import distsys.judge.interview.Interviewed.Topic;
 import distsys.trace.Kind;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -30,8 +31,8 @@ final class CommitInterview {
                 + "and may lose any write that it had not synced. It restarts as a new object, and "
                 + "calls recover. The call finish saves and syncs an outcome, tell sends to all other "
                 + "participants, and patience calls late unless the node has finished by then.",
-                List.of("It is all or nothing: no node commits while another aborts."),
-                Set.of("outcomes-differ"),
+                new TreeMap<>(Map.of("outcomes-differ",
+                        "It is all or nothing: no node commits while another aborts.")),
                 trial -> CommitExercise.works(trial, Transaction.of(trial, Weather.CALM)),
                 List.of(2, 3), e -> e.kind() == Kind.LOG || e.kind() == Kind.CRASH,
                 List.of(new Topic<>("atomic commit", 3, Pattern.compile(""), scenarios, runs)));

@@ -8,7 +8,8 @@ import distsys.judge.interview.Interviewed.Topic;
 import distsys.model.Node;
 import distsys.trace.Kind;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -29,9 +30,9 @@ final class RaftInterview {
                 + "any write that it had not synced. The guarantees are about the calls leads(term) "
                 + "and commit(index, command). A client’s command arrives in propose, after sets or "
                 + "restarts a timer, and the servers’ indexes count from 0. Ignore any snapshots.",
-                List.of("No term has two leaders.",
-                        "No two servers ever commit different commands at the same index."),
-                Set.of("two-leaders-one-term", "servers-disagree"),
+                new TreeMap<>(Map.of("two-leaders-one-term", "No term has two leaders.",
+                        "servers-disagree",
+                        "No two servers ever commit different commands at the same index.")),
                 RaftInterview::withoutFaults, List.of(3, 5),
                 e -> Seen.term(e) > 0 || e.kind() == Kind.CRASH, List.of(
                         topic("elections", "vot|ballot|grant|candidate", Storms.ELECTIONS,

@@ -15,15 +15,30 @@ public final class Variants {
         return of(unit).toArray(Generator<?>[]::new);
     }
 
-    /** The others, with a list for each protocol. Two of one list would hint at each other. */
-    public static List<List<Generator<?>>> forExams(int unit) {
+    /** The id of one of those forms. */
+    public static String idOf(Generator<?> form) {
+        return ((Variant) form).id();
+    }
+
+    /** Its verdict. */
+    public static boolean isSafe(Generator<?> form) {
+        return ((Variant) form).isSafe();
+    }
+
+    /**
+     * All but the first and those with these ids, with a list for each protocol. Two of one list
+     * would hint at each other.
+     */
+    public static List<List<Generator<?>>> forExams(int unit, List<String> excluded) {
         var byProtocol = new LinkedHashMap<Baseline, List<Generator<?>>>();
-        of(unit).stream().skip(1).forEach(variant -> byProtocol
-                .computeIfAbsent(variant.baseline(), _ -> new ArrayList<>()).add(variant));
+        for (Variant variant : of(unit).stream().skip(1).toList()) {
+            if (excluded.contains(variant.id())) continue;
+            byProtocol.computeIfAbsent(variant.baseline(), _ -> new ArrayList<>()).add(variant);
+        }
         return List.copyOf(byProtocol.values());
     }
 
-    /** The verdicts follow no pattern, so that a position gives none away. */
+    /** The first is unsafe, so that a wrap-up shows a run. The other verdicts follow no order. */
     static List<Variant> of(int unit) {
         return switch (unit) {
             case 1 -> List.of(DurableStamps.hundredthEvent(), RequestFilter.highestOnly(),

@@ -28,7 +28,10 @@ record HarmfulRun<T>(Exercise exercise, Class<?> changed, Consumer<Trial<T>> sce
 
     private static final Set<Kind> FAULTS =
             EnumSet.of(Kind.DROP, Kind.CUT, Kind.CRASH, Kind.PAUSE, Kind.FAULT);
-    private static final int EVENTS_PER_FAULT = 40, MOST_MILESTONES = 5;
+    private static final int EVENTS_PER_FAULT = 40;
+
+    /** @param original how the unchanged code differs in the story's marked step */
+    record Account(PrintedRun story, String original) {}
 
     /** The changed method was called after this event of this simulation. */
     private record Call(int simulation, long event) {}
@@ -46,13 +49,13 @@ record HarmfulRun<T>(Exercise exercise, Class<?> changed, Consumer<Trial<T>> sce
     }
 
     /**
-     * The story, in which the decisive step is marked: if the original method takes over after that
-     * step, the guarantee still breaks, and if it takes over before it, it holds. A line that merely
-     * runs need not matter. Repeats the run O(log n) times for n calls of the method.
+     * The story, in which the decisive step is marked: if the original method takes over after
+     * that step, the guarantee still breaks, and if it takes over before it, it holds. A line that
+     * merely runs need not matter. Repeats the run O(log n) times for n calls of the method.
      *
      * @return empty if the original breaks the guarantee too, or no such step is found
      */
-    Optional<PrintedRun> printed(Predicate<Event> isMilestone) {
+    Optional<Account> account(Predicate<Event> isMilestone) {
         var shown = new LoneTrial(exercise, changed);
         var calls = new ArrayList<Call>();
         ChangeGate.whileOpenIf(
@@ -65,7 +68,9 @@ record HarmfulRun<T>(Exercise exercise, Class<?> changed, Consumer<Trial<T>> sce
         List<Long> events = calls.stream().filter(call -> call.simulation() == simulation)
                 .map(Call::event).filter(event -> event <= trace.events().getLast().seq())
                 .distinct().toList();
-        if (events.isEmpty() || !changedUntil(Long.MIN_VALUE).hasPassed()) return Optional.empty();
+        if (events.isEmpty() || !changedUntil(Long.MIN_VALUE, false).hasPassed()) {
+            return Optional.empty();
+        }
         if (!breaksIfChangedUntil(events.getLast())) return Optional.empty();
         int holds = -1, breaks = events.size() - 1;
         while (breaks - holds > 1) {
@@ -73,23 +78,26 @@ record HarmfulRun<T>(Exercise exercise, Class<?> changed, Consumer<Trial<T>> sce
             if (breaksIfChangedUntil(events.get(middle))) breaks = middle;
             else holds = middle;
         }
-        long step = LoneTrial.handlerOf(events.get(breaks), trace).seq();
-        var told = new ArrayList<>(List.of(step));
-        trace.events().reversed().stream().filter(isMilestone).limit(MOST_MILESTONES)
-                .forEach(e -> told.add(e.seq()));
-        return Optional.of(shown.explaining(told).printed(Sizes.MIDDLE, event -> event == step))
-                .filter(story -> story.lines().stream().anyMatch(PrintedRun.Line::isMarked));
+        Event step = LoneTrial.handlerOf(events.get(breaks), trace);
+        PrintedRun story = shown.explaining(TellingSteps.of(trace, step, isMilestone))
+                .printed(Sizes.MIDDLE, event -> event == step.seq());
+        if (story.lines().stream().noneMatch(PrintedRun.Line::isMarked)) return Optional.empty();
+        return changedUntil(step.seq() - 1, true).simulations().reversed().stream()
+                .filter(other -> other.has(step.seq()) && other.event(step.seq()).equals(step))
+                .findFirst()
+                .map(original -> StepContrast.of(step, original, shown.simulations().get(simulation)))
+                .filter(contrast -> !contrast.isEmpty()).map(text -> new Account(story, text));
     }
 
     private boolean breaksIfChangedUntil(long event) {
-        Violation found = changedUntil(event).violation();
+        Violation found = changedUntil(event, false).violation();
         return found != null && found.id().equals(violation.id());
     }
 
-    private LoneTrial changedUntil(long event) {
+    private LoneTrial changedUntil(long event, boolean isShown) {
         var trial = new LoneTrial(exercise, changed);
         ChangeGate.whileOpenIf(() -> trial.latestEvent() <= event,
-                () -> trial.run(scenario, run, false));
+                () -> trial.run(scenario, run, isShown));
         return trial;
     }
 }

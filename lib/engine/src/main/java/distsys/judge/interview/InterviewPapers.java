@@ -25,9 +25,12 @@ public record InterviewPapers(String lab, Interviewed.Plan<?> plan, List<Student
             printed code. Naming a guarantee without a run earns nothing.</p>
             <ul><li>2 points: the run can happen with the changed code. It says which faults strike
             and which messages arrive, in order. Give 1 if it has a gap that you can fill.</li>
-            <li>1 point: the run ends in a state that breaks the guarantee, which is named.</li>
+            <li>1 point: the run goes on until a guarantee breaks, and the student says what
+            clashes, in any words.</li>
             <li>1 point: the student points to the step at which the change matters, and says what
             the original does there. In our run, that step has a ★.</li></ul>
+            <p>Our runs leave out routine steps, and a step's small print says what it changed. A
+            numbered rule is one of the lab's own.</p>
             """;
     private static final String CSS = """
             article + article, .listing { break-before: page; }
@@ -86,8 +89,8 @@ public record InterviewPapers(String lab, Interviewed.Plan<?> plan, List<Student
     }
 
     private String paper(Student student) {
-        String guarantees = plan.guarantees().stream().map(one -> "<li>" + xml(one) + "</li>")
-                .collect(Collectors.joining());
+        String guarantees = plan.guarantees().values().stream()
+                .map(one -> "<li>" + xml(one) + "</li>").collect(Collectors.joining());
         return "<article>" + heading("Lab " + lab + ", interview", student)
                 + "<p>Each question makes one change to the code that is printed at the end: lines "
                 + "with − are removed, and lines with + are added. <b>Describe a run in which the "
@@ -118,7 +121,9 @@ public record InterviewPapers(String lab, Interviewed.Plan<?> plan, List<Student
             InterviewQuestion question = all.get(at);
             boolean isOwn = at < student.own().questions().size();
             String answer = !isKey ? Printout.lines(at == 0 ? 13 : 11)
-                    : "<p>" + xml(question.outcome()) + "</p>" + question.run().html();
+                    : "<p><b>This run breaks:</b> " + xml(question.guarantee())
+                            + "<br><b>At the ★, the original code differs:</b> "
+                            + xml(question.original()) + "</p>" + question.run().html();
             return "<section><h2>%d. In <code>%s</code>, in %s code%s</h2>%s%s</section>".formatted(
                     at + 1, xml(question.method()), isOwn ? isKey ? "their" : "your" : "our",
                     Printout.points(POINTS), excerpt(question.excerpt()), answer);

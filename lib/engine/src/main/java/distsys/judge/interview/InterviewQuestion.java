@@ -10,11 +10,12 @@ import java.util.List;
  * One change, with its key. It comes from the process that ran a student's code, so all of it is
  * only ever shown as text.
  *
- * @param excerpt the changed lines, with a few around them
- * @param outcome how the run ends, in a sentence or two
+ * @param excerpt   the changed lines, with a few around them
+ * @param guarantee the one that the run breaks
+ * @param original  how the unchanged code differs in the run's marked step
  */
-public record InterviewQuestion(String topic, String method, List<Row> excerpt, String outcome,
-                                PrintedRun run) {
+public record InterviewQuestion(String topic, String method, List<Row> excerpt, String guarantee,
+                                PrintedRun run, String original) {
 
     private static final int CONTEXT = 3;
 

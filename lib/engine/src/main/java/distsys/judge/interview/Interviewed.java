@@ -5,7 +5,7 @@ import distsys.judge.grade.Told;
 import distsys.judge.grade.Trial;
 import distsys.trace.Event;
 import java.util.List;
-import java.util.Set;
+import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -20,15 +20,14 @@ public interface Interviewed extends Exercise {
      * Where to look for questions, and what to tell the student.
      *
      * @param faults        what may go wrong, and what the library's calls do, in sentences
-     * @param guarantees    the safety properties that a run may break, a sentence each
-     * @param harms         the ids of the violations that break one of those. A check also fails
-     *                      for lesser reasons, such as too many messages
+     * @param guarantees    the safety properties that a run may break, a sentence each, by the id
+     *                      of their violation. A check also fails for lesser reasons
      * @param withoutFaults fails if the answer goes wrong, or does not work, in a run without any
      * @param sizes         of the clusters in that run, which are taken in turn
      * @param isMilestone   chooses the events that a key's story should have, such as elections
      * @param topics        a change belongs to the first one in whose runs it does harm
      */
-    record Plan<T>(String faults, List<String> guarantees, Set<String> harms,
+    record Plan<T>(String faults, SortedMap<String, String> guarantees,
                    Consumer<Trial<T>> withoutFaults, List<Integer> sizes,
                    Predicate<Event> isMilestone, List<Topic<T>> topics) {}
 

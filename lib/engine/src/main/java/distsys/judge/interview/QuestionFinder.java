@@ -114,10 +114,11 @@ public final class QuestionFinder<T> {
         boolean isOwn = !isRepeat && plan.topics().stream().takeWhile(other -> other != topic)
                 .allMatch(earlier -> passes(changed, earlier));
         if (!isOwn || !worksWithoutFaults(changed, MANY_RUNS)) return Optional.empty();
-        String outcome = harm.violation().detail().lines().findFirst().orElse("");
-        return harm.printed(plan.isMilestone()).map(run -> new Asked(edit, headline,
+        return harm.account(plan.isMilestone()).map(account -> new Asked(edit, headline,
                 new InterviewQuestion(topic.title(), edit.method(),
-                        InterviewQuestion.excerptOf(edit, code), outcome, run)));
+                        InterviewQuestion.excerptOf(edit, code),
+                        plan.guarantees().get(harm.violation().id()), account.story(),
+                        account.original())));
     }
 
     private Optional<Class<?>> compile(SourceEdit edit) {
@@ -138,7 +139,7 @@ public final class QuestionFinder<T> {
                 Violation violation = trial.violation();
                 // A change that makes the code throw is about Java, not about the protocol.
                 if (violation == null && !trial.hasPassed()) return null;
-                if (violation == null || !plan.harms().contains(violation.id())) continue;
+                if (violation == null || !plan.guarantees().containsKey(violation.id())) continue;
                 found.add(new HarmfulRun<>(exercise, changed, scenario, run, violation));
             }
         }

@@ -65,10 +65,6 @@ public final class Choice extends Part {
         return isSingle ? offered() : Stream.concat(offered().stream(), Stream.of("None of them")).toList();
     }
 
-    @Override int weight() {
-        return isSingle ? 1 : 2;
-    }
-
     @Override void describe(ObjectNode part) {
         options.stream().map(Option::reason).forEach(part.put("form", isSingle ? "one" : "all").putArray("reasons")::add);
     }

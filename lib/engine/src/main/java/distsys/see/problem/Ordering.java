@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 /** A question that is answered by building a run or a history from given steps, each used at most once. Every right order is accepted. */
 public final class Ordering extends Part {
 
+    /** A printed key has a column for each right order, up to this many. */
+    public static final int MOST_PRINTED = 16;
+
     private static final int MOST_STEPS = 7;
     /** A sentence lists all right orders if there are no more than this. A printed key has room for more. */
     private static final int MOST_LISTED = 3;

@@ -13,8 +13,6 @@ import java.util.stream.IntStream;
  */
 final class PaperProblem {
 
-    /** A key has a column for each right order, up to this many. */
-    private static final int MOST_ORDERS = 12;
     private static final int LINES_TO_ARGUE = 13;
     private static final String INDENTED = "margin:2px 0 8px 22px";
 
@@ -59,7 +57,7 @@ final class PaperProblem {
     }
 
     private static String blanks(Part part) {
-        if (part.offered().isEmpty()) return "<br>" + "_".repeat(30);
+        if (part.offered().isEmpty()) return "<br>" + "_".repeat(50);
         String blank = part instanceof Ordering ? "___ " : "☐ ";
         boolean isShort = part instanceof Choice
                 && part.offered().stream().allMatch(option -> option.length() <= 12);
@@ -79,12 +77,12 @@ final class PaperProblem {
     private static String orders(Ordering part) {
         List<List<Integer>> all = part.solutions();
         String count = all.size() == 1 ? "the only right order"
-                : all.size() <= MOST_ORDERS ? "any of these " + all.size() + " columns"
-                : "any of " + all.size() + " orders; here are the first " + MOST_ORDERS;
+                : all.size() <= Ordering.MOST_PRINTED ? "any of these " + all.size() + " columns"
+                : "any of " + all.size() + " orders; here are the first " + Ordering.MOST_PRINTED;
         var table = new StringBuilder("<table style=\"" + INDENTED + ";border-collapse:collapse\">");
         for (int step = 0; step < part.offered().size(); step++) {
             table.append("<tr>");
-            for (List<Integer> order : all.subList(0, Math.min(MOST_ORDERS, all.size()))) {
+            for (List<Integer> order : all.stream().limit(Ordering.MOST_PRINTED).toList()) {
                 table.append("<td style=\"padding:0 5px;border-inline:1px solid #bbb\">")
                         .append(order.contains(step) ? order.indexOf(step) + 1 : "–").append("</td>");
             }

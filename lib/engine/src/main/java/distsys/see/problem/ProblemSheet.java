@@ -13,16 +13,18 @@ import java.util.List;
 public record ProblemSheet(String title, int minutes, List<Entry> entries) {
 
     private static final String RULES = """
-            <p>You have %d minutes for %d points. Each problem stands alone, and states the rules that it needs or uses those of the course.
-            Where you are asked for a run or an argument, a verdict without one earns nothing.</p>
+            <p>You have %d minutes for %d points. Each problem stands alone. A part earns its points if it is wholly right. If its answer
+            has three or more items, and just one is wrong, extra or missing, it earns half; that excludes an order of steps, and ticking
+            every box. Where you are asked for a run or an argument, a verdict without one earns nothing.</p>
             """;
     private static final String MARKING = """
-            <p>%2$d points in %1$d minutes. A part earns all of its points or none, except that a set or a choice of several earns half
-            if just one item is extra or missing. Steps after the one that completes a run don't matter. A run or argument in the student's
-            own words is marked by its rubric: ours is only one right answer.</p>
+            <p><b>For markers.</b> If a part builds on an earlier wrong answer, mark its method. A run or an argument in the student's own
+            words earns all points if it is right and complete, even if it is unlike ours; the rubric is for the others, and an item with a
+            gap earns part of its points. A wrong verdict earns nothing. A run that cannot happen, or that keeps the guarantee, earns at
+            most a third.</p>
             """;
 
-    /** @param kind its id, which only the key shows */
+    /** @param kind its id, or that of a proposed change. Only the key shows it, where tools/course/teaching/exam.py reads it */
     public record Entry(String kind, String title, Problem problem, int points) {}
 
     /** It has no script, and no answer in any form. */
@@ -39,7 +41,7 @@ public record ProblemSheet(String title, int minutes, List<Entry> entries) {
     private String body(String heading, String note, boolean isKey) {
         String version = Hash.of(entries.stream().map(entry -> entry.problem().text()).toArray(String[]::new));
         var body = new StringBuilder("<h1>" + xml(heading) + "</h1><p>Version " + version + " &emsp; " + xml(note) + "</p>\n");
-        if (minutes > 0) body.append((isKey ? MARKING : RULES).formatted(minutes, entries.stream().mapToInt(Entry::points).sum()));
+        if (minutes > 0) body.append(RULES.formatted(minutes, entries.stream().mapToInt(Entry::points).sum()) + (isKey ? MARKING : ""));
         int number = 0;
         for (Entry entry : entries) {
             String kind = isKey ? " <code class=\"points\">" + xml(entry.kind()) + "</code>" : "";

@@ -33,7 +33,7 @@ public record PrintedRun(List<Line> lines, String ending, String svg) {
     static PrintedRun of(FailureStory story, int wish, LongPredicate isMarked) {
         List<Line> lines = story.entries.stream()
                 .map(entry -> new Line(entry.time(),
-                        (entry.sentence() + " " + entry.remark()).strip(), briefly(entry),
+                        sentence(entry), briefly(entry),
                         entry.effects().step.event != null
                                 && isMarked.test(entry.effects().step.event.seq())))
                 .toList();
@@ -43,6 +43,12 @@ public record PrintedRun(List<Line> lines, String ending, String svg) {
         int height = lanes.draw(canvas, wish, 0);
         return new PrintedRun(lines, story.ending,
                 canvas.themed(Sizes.LEFT, lanes.width(wish), height, "", ""));
+    }
+
+    /** A story has room for only a few of a run's partitions. */
+    private static String sentence(FailureStory.Entry entry) {
+        return (entry.sentence().replace(" in the partition)", " in a partition)") + " "
+                + entry.remark()).strip();
     }
 
     /**

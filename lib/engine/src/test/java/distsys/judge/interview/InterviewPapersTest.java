@@ -11,7 +11,7 @@ import distsys.judge.interview.InterviewPapers.Student;
 import distsys.judge.interview.InterviewQuestion.Row;
 import distsys.see.view.PrintedRun;
 import java.util.List;
-import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -57,8 +57,8 @@ class InterviewPapersTest {
         var run = new PrintedRun(List.of(new PrintedRun.Line(markup, markup, markup, true)),
                 "SECRET" + markup, markup);
         var source = new Source(markup, List.of(new InterviewQuestion(markup, markup,
-                List.of(new Row(markup, 1, markup)), "SECRET" + markup, run)));
-        var plan = new Interviewed.Plan<>("", List.of(), Set.of(), null, null, null, List.of());
+                List.of(new Row(markup, 1, markup)), "SECRET" + markup, run, markup)));
+        var plan = new Interviewed.Plan<>("", new TreeMap<>(), null, null, null, List.of());
         var all = new InterviewPapers("46", plan,
                 List.of(new Student(markup, source, source, markup)));
         String papers = all.papers(), key = all.key("");

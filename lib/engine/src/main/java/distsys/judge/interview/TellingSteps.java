@@ -1,0 +1,67 @@
+package distsys.judge.interview;
+
+import distsys.trace.Event;
+import distsys.trace.Kind;
+import distsys.trace.Trace;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The steps of a key's story. A marker has no debugger, so it needs more than a failed check shows:
+ * how the nodes got into the state in which the change matters.
+ */
+final class TellingSteps {
+
+    private static final int MOST_MILESTONES = 5, MOST_CHANGES = 12;
+    /** A field that changes in a larger share of all steps only counts ticks. */
+    private static final double BUSIEST = 0.5;
+
+    private TellingSteps() {}
+
+    /** The numbers of their events, the decisive one included. */
+    static List<Long> of(Trace trace, Event decisive, Predicate<Event> isMilestone) {
+        // A node's own past explains the step best, and the past more than the future.
+        Comparator<Event> relevance = Comparator.<Event, Boolean>comparing(
+                        e -> e.seq() > decisive.seq())
+                .thenComparing(e -> !e.node().equals(decisive.node()))
+                .thenComparing(e -> Math.abs(e.seq() - decisive.seq()));
+        return Stream.of(Stream.of(decisive),
+                        trace.events().reversed().stream().filter(isMilestone).limit(MOST_MILESTONES),
+                        changing(trace).stream().sorted(relevance).limit(MOST_CHANGES))
+                .flatMap(events -> events).map(Event::seq).distinct().toList();
+    }
+
+    /** The events whose handlers changed a field, apart from starts and silent timers. */
+    private static List<Event> changing(Trace trace) {
+        var fields = new LinkedHashMap<Event, Set<String>>();
+        Set<String> current = new HashSet<>();
+        var speakers = new HashSet<Event>();
+        Event handler = null;
+        for (Event e : trace.events()) {
+            if (e.kind().runsHandler()) {
+                handler = e;
+                current = fields.computeIfAbsent(e, _ -> new HashSet<>());
+            }
+            if (e.kind() == Kind.SEND) speakers.add(handler);
+            current.addAll(trace.changes().getOrDefault(e.seq(), Map.of()).keySet());
+        }
+        var counts = new HashMap<String, Integer>();
+        fields.values().forEach(own -> own.forEach(field -> counts.merge(field, 1, Integer::sum)));
+        Predicate<String> isNews = field -> counts.get(field) <= BUSIEST * fields.size();
+        var found = new ArrayList<Event>();
+        fields.forEach((e, own) -> {
+            boolean isServer = e.node().name().matches("n\\d+");     // the check's clients are not
+            boolean isIdle = e.kind() == Kind.START || e.kind() == Kind.FIRE && !speakers.contains(e);
+            if (isServer && !isIdle && own.stream().anyMatch(isNews)) found.add(e);
+        });
+        return found;
+    }
+}
