@@ -806,7 +806,7 @@ progress()
 // ### Choosing a route
 //
 // A route is a list of lessons in order, its *stops*. A stop is done when you have passed the exercises in its core, the part above "Going
-// further". This lesson opens all three routes.
+// further". This lesson opens every route.
 //
 // | route | id | what it covers |
 // |---|---|---|

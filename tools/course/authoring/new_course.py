@@ -12,7 +12,7 @@ from ..base.steps import write_atomically
 from ..content import borrowing
 from ..content.lessons import number_of
 
-IGNORED = ".course/\ndesk/\ngrading/\nhandout/\nsite/\nsubmissions*/\nunit-*-key.html\n"
+IGNORED = ".course/\ndesk/\nexams/\ngrading/\nhandout/\nsite/\nsubmissions*/\nunit-*-key.html\n"
 
 
 def parser() -> Parser:

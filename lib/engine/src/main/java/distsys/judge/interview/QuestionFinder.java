@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 public final class QuestionFinder<T> {
 
     /** For one topic. Each costs a compilation and some runs, a few tenths of a second. */
-    private static final int MOST_TRIES = 60;
+    private static final int MOST_TRIES = 100;
     /** Runs without faults: before a change is tried further, and before it becomes a question. */
     private static final int FEW_RUNS = 2, MANY_RUNS = 400;
 
