@@ -813,6 +813,7 @@ progress()
 // | the main route | `main` | five units: the problem, file systems and MapReduce, gossip, consensus with Raft, and consistency |
 // | the crash course | `crash` | six hands-on sessions in two weeks |
 // | the full semester | `semester` | the five units with more lessons and papers, for a class |
+// | the project semester | `project` | Raft first, then the other units and a project, for a class |
 //
 // <!-- in a notebook -->Choose your route at the top of the course panel, or with `./course progress --route crash`.<!-- on the page:
 // Choose your route on the front page. The list of lessons and the Next link then follow it. -->

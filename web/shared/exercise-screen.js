@@ -332,7 +332,8 @@ export class Screen {
       { title: 'It tries more runs. If you hand in this exercise, it is the check that counts.' });
     this.onward.replaceChildren(
       next ? element('a', { href: next.hash, className: 'ex-primary' }, 'Next exercise') : this.readOnButton('primary'),
-      this.hasSolution ? button('Compare', () => this.showSolution(this.stages.at(-1), true)) : '', isSubmitted ? '' : submit);
+      this.hasSolution && !this.isFromThePaper ? button('Compare', () => this.showSolution(this.stages.at(-1), true)) : '',
+      isSubmitted ? '' : submit);
   }
 
   /** Makes the verdict, the run and the hints those of this row. */

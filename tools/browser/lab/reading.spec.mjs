@@ -99,6 +99,9 @@ test('a wrap-up keeps answers, moves and a summary, and reports them', async ({ 
   await lab.showWithoutKernel(WRAP_UP);
   await problem.locator('[type=text]').first().fill('98');
   await page.keyboard.press('Enter');
+  const argument = page.locator('[data-problem=variants-1] textarea');
+  await argument.pressSequentially('dd\nb');
+  await expect(argument).toHaveValue('dd\nb');
   await level.locator('.lv-deliver').first().click();
   await form.getByLabel(/^Claim/).pressSequentially(typed);
   await form.getByRole('button', { name: 'Compare' }).click();

@@ -33,7 +33,7 @@ class Questions(unittest.TestCase):
                 listed = practice.QUESTION.findall(core.partition("Test yourself")[2].partition("<details>")[0])
                 own = [item for item in ITEMS if item["lesson"] == lesson.name and "key" not in item]
                 self.assertGreater(len(own), 1)
-                self.assertEqual(len(own), len(listed) + len(lesson.problems))
+                self.assertEqual(len(own), len(listed) + len(lesson.problems + lesson.optional_problems))
 
     def test_the_scene_of_a_guess_takes_nothing_from_a_fold_above_it(self):
         self.assertEqual([item["id"] for item in ITEMS if "</details>" in item.get("context", "")], [])
@@ -114,8 +114,17 @@ class Schedule(unittest.TestCase):
             forms.append(self.due(9)[0]["problem"]["parts"][0]["form"])
         self.assertEqual(forms, ["sequence", "sequence", "order"])
 
+    def test_a_wrap_up_waits_for_no_problem_that_release_3186a976_lacked(self):
+        released = {"19u": "retries timeouts clock-offset stamps", "29u": "failover gfs-run skew stamps clock-offset",
+                    "39u": "gossip-rounds swim miscount timeouts gfs-read", "49u": "two-phase log-run broken-raft swim counter-merge",
+                    "69u": "sloppy-run isolation spanner logs-arise map-reduce"}
+        for number, kinds in released.items():
+            unit = next(lesson for lesson in LESSONS if lesson.name.startswith(number))
+            self.assertLessEqual({kind for kind in unit.problems if not kind.startswith("design-")}, set(kinds.split()))
+            self.assertLessEqual(set(kinds.split()), {item["id"] for item in ITEMS}, "the review still asks them")
+
     def test_trying_all_its_problems_finishes_a_wrap_up_even_from_several_threads(self):
-        unit = next(lesson for lesson in LESSONS if lesson.name == "49u-wrap-up")
+        unit = next(lesson for lesson in LESSONS if lesson.name == "39u-wrap-up")
 
         def is_done():
             return progress.standing(progress.read(self.desk / "progress.json"), unit, LESSONS)["done"]
@@ -125,7 +134,7 @@ class Schedule(unittest.TestCase):
         self.assertFalse(is_done())
         review.record(self.desk, unit.problems[0], MONDAY, False)
         self.assertTrue(is_done())
-        self.assertNotIn("swim", progress.forget("49u", LESSONS, self.desk)["review"], "unit 3 has it too")
+        self.assertNotIn("gfs-read", progress.forget("39u", LESSONS, self.desk)["review"], "lesson 20 has it too")
         self.assertFalse(is_done())
         went_back = {"lessons": {unit.name: {"cell": "int others = 2;", "ran": {unit.last: True}}}}
         self.assertTrue(progress.standing(went_back, unit, LESSONS)["done"])

@@ -11,6 +11,7 @@ import { statusOf } from './run-notes.js';
 
 /** In lines. */
 const SHORT_CLASS = 40;
+const ALONE = 'distsys-class-alone';
 const GAP = /throw .*"not written yet"/;
 const TERMINAL_COLORS = /\x1b\[[0-9;]*m/g;
 /** How distsys.platform.Platform begins its notes. JShell accepts a class with an unknown name in it, so that is only such a note. */
@@ -124,7 +125,14 @@ export class LabScreen extends Screen {
     if (this.run.isExpanded) this.run.expand(false);
     this.cell.widget.editor?.setOption('lineWrap', this.panel.content.editorConfig.code.lineWrap);
     this.taskElement.remove();
+    this.panel.content.removeClass(ALONE);
     super.close();
+  }
+
+  /** The text around the class gives our design away, which a learner who works from the paper has asked not to see. */
+  update() {
+    super.update();
+    this.panel.content.toggleClass(ALONE, this.isOpen && this.isFromThePaper);
   }
 
   choose(stage) {

@@ -11,7 +11,6 @@ import distsys.see.problem.Problem;
 import distsys.see.problem.ProblemSheet;
 import distsys.see.problem.ProblemSheet.Entry;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -28,10 +27,8 @@ final class Exam {
 
     /** Of the time, for problems that are answered in the student's own words. */
     private static final double ARGUED_SHARE = 0.4;
-    /** No kind takes fewer minutes, so an exam may be up to this much shorter than was asked. */
-    private static final int SHORTEST = 6;
     /** For something random that should meet a condition, which may be impossible. */
-    private static final int MOST_DRAWS = 20;
+    private static final int MOST_DRAWS = 60;
     private static final int WRONG_USE = 64;
 
     /** A place on the paper. The versions take its forms in turn. */
@@ -62,38 +59,59 @@ final class Exam {
         List<Kind> kinds = Catalog.ALL.stream().filter(kind -> !excluded.contains(kind.id()))
                 .filter(kind -> units.contains(kind.unit()) || required.contains(kind.id()))
                 .toList();
-        List<Slot> argued = inTurn(kinds.stream().filter(Kind::isArgued).toList());
+        List<Slot> best = null;
+        for (int tries = 0; tries < MOST_DRAWS && (best == null || imbalance(best) > 0); tries++) {
+            // Versions should differ in their changes, but a fair mix of verdicts matters more.
+            draw(kinds, minutes, required, tries >= MOST_DRAWS / 2);
+            if (best == null || imbalance(slots) < imbalance(best)) best = List.copyOf(slots);
+        }
+        slots.clear();
+        slots.addAll(best);
+        slots.sort(Comparator.comparing((Slot slot) -> slot.kind().isArgued())
+                .thenComparing(slot -> Catalog.ALL.indexOf(slot.kind())));
+    }
+
+    /** @param mayShare whether all versions may get the same one of a protocol's changes */
+    private void draw(List<Kind> kinds, int minutes, List<String> required, boolean mayShare) {
+        slots.clear();
         List<Slot> closed = inTurn(kinds.stream().filter(kind -> !kind.isArgued()).toList());
+        List<Slot> argued = inTurn(kinds.stream().filter(Kind::isArgued).toList()).stream()
+                .map(slot -> mayShare && draws.chance(0.5)
+                        ? new Slot(slot.kind(), slot.forms().subList(0, 1)) : slot).toList();
         for (String id : required) {
-            Stream.concat(argued.stream(), closed.stream())
-                    .filter(slot -> slot.kind().id().equals(id)).findFirst().ifPresent(slots::add);
+            slots.add(Stream.concat(argued.stream(), closed.stream())
+                    .filter(slot -> slot.kind().id().equals(id)).findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException("all of " + id + " have been "
+                            + "left out; drop it from --with, or use another folder.")));
         }
         if (minutes() > minutes) {
             throw new IllegalArgumentException("the problems that you ask for take " + minutes()
                     + " minutes; allow more time, or ask for fewer.");
         }
         long share = Math.max(Catalog.ARGUED_MINUTES, Math.round(ARGUED_SHARE * minutes));
-        fill(argued, (int) Math.min(minutes, minutes() + share));
+        int requiredClosed = slots.stream().map(Slot::kind).filter(kind -> !kind.isArgued())
+                .mapToInt(Kind::minutes).sum();
+        fill(argued, (int) Math.min(minutes, requiredClosed + share));
         fill(closed, minutes);
         fill(argued, minutes);
-        if (minutes - minutes() >= Catalog.ARGUED_MINUTES || minutes() < SHORTEST) {
+        // No problem takes longer than a proposed change, so a gap of that size means none is left.
+        if (minutes - minutes() >= Catalog.ARGUED_MINUTES) {
             throw new IllegalArgumentException("these units have problems for only " + minutes()
                     + " minutes; add a unit, or shorten the exam.");
         }
-        slots.sort(Comparator.comparing((Slot slot) -> slot.kind().isArgued())
-                .thenComparing(slot -> Catalog.ALL.indexOf(slot.kind())));
-        for (int tries = 0; tries < MOST_DRAWS && !(mixesVerdicts(0) && mixesVerdicts(1)); tries++) {
-            slots.replaceAll(slot -> new Slot(slot.kind(), draws.shuffled(slot.forms())));
-        }
     }
 
-    /** A proof is harder to write than a run, so no paper should ask for only one of the two. */
-    private boolean mixesVerdicts(int version) {
-        List<Boolean> verdicts = slots.stream().filter(slot -> slot.kind().isArgued())
-                .map(slot -> Variants.isSafe(slot.form(version))).toList();
-        int safe = Collections.frequency(verdicts, true);
+    /**
+     * A proof is harder to write than a run, so a paper should ask for about as many of each. This
+     * is 0 if the first two versions do; the others repeat their changes.
+     */
+    static int imbalance(List<Slot> slots) {
+        List<Slot> argued = slots.stream().filter(slot -> slot.kind().isArgued()).toList();
         // With two, a rule that there is one of each would give the second verdict away.
-        return verdicts.size() < 3 || Math.abs(2 * safe - verdicts.size()) <= 2;
+        return IntStream.range(0, 2).map(version -> {
+            long safe = argued.stream().filter(slot -> Variants.isSafe(slot.form(version))).count();
+            return (int) Math.max(0, Math.abs(2 * safe - argued.size()) - 2);
+        }).sum();
     }
 
     /** All that these kinds offer, in random order, but with the units taking turns. */

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import distsys.Depth;
 import distsys.problems.Catalog.Kind;
 import distsys.problems.Exam.Slot;
+import distsys.problems.variants.Variants;
 import distsys.see.problem.Ordering;
 import distsys.see.problem.Problem;
 import distsys.see.problem.ProblemSheet;
@@ -36,6 +37,17 @@ class ExamTest {
             assertEquals(units, kinds.stream().map(Kind::unit).distinct().sorted().toList(), about);
             assertTrue(kinds.getLast().isArgued() && !kinds.getFirst().isArgued(), about);
             assertFalse(kinds.contains(Catalog.named("swim")), about);
+        }
+    }
+
+    @Test void aMidtermAndTheFinalAfterItAskForBothRunsAndProofs() {
+        for (int seed = 1; seed <= Depth.of(20, 1_000); seed++) {
+            List<Slot> midterm = new Exam(List.of(1, 2, 3), 75, List.of(), List.of(), seed).slots;
+            List<String> asked = midterm.stream().filter(slot -> slot.kind().isArgued())
+                    .flatMap(slot -> slot.forms().stream()).map(Variants::idOf).toList();
+            assertEquals(0, Exam.imbalance(midterm), "seed " + seed);
+            assertEquals(0, Exam.imbalance(
+                    new Exam(List.of(1, 2, 3, 4, 5), 120, List.of(), asked, seed).slots));
         }
     }
 

@@ -29,8 +29,9 @@ final class CommitInterview {
         return new Plan<>("Take a coordinator and two or more participants. Messages may be "
                 + "delayed, reordered, duplicated or lost. A node may crash between any two lines, "
                 + "and may lose any write that it had not synced. It restarts as a new object, and "
-                + "calls recover. The call finish saves and syncs an outcome, tell sends to all other "
-                + "participants, and patience calls late unless the node has finished by then.",
+                + "calls `recover`. `finish` saves and syncs an outcome, and `tell` sends to all "
+                + "other participants. `patience` sets a timer, which calls `late` unless the node "
+                + "has finished by then.",
                 new TreeMap<>(Map.of("outcomes-differ",
                         "It is all or nothing: no node commits while another aborts.")),
                 trial -> CommitExercise.works(trial, Transaction.of(trial, Weather.CALM)),

@@ -98,7 +98,8 @@ public record InterviewPapers(String lab, Interviewed.Plan<?> plan, List<Student
                 + "arrive, in order; at which step the change matters; and what the original does "
                 + "there. Start from new nodes; you may sum up routine steps, as in “n0 wins term 1” "
                 + "or “all vote yes”. The guarantees are:</p><ul>" + guarantees + "</ul><p>"
-                + xml(plan.faults()) + "</p>" + questions(student, false)
+                + xml(plan.faults()).replaceAll("`([^`]+)`", "<code>$1</code>") + "</p>"
+                + questions(student, false)
                 + listing("Your code", student.name(), student.own())
                 + listing("Our code", student.name(), student.reference()) + "</article>\n";
     }

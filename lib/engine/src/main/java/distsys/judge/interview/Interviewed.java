@@ -19,7 +19,7 @@ public interface Interviewed extends Exercise {
     /**
      * Where to look for questions, and what to tell the student.
      *
-     * @param faults        what may go wrong, and what the library's calls do, in sentences
+     * @param faults        what may go wrong, and what the library's calls do; with `code` in backticks
      * @param guarantees    the safety properties that a run may break, a sentence each, by the id
      *                      of their violation. A check also fails for lesser reasons
      * @param withoutFaults fails if the answer goes wrong, or does not work, in a run without any
@@ -34,7 +34,7 @@ public interface Interviewed extends Exercise {
     /**
      * Some of a lab's rules.
      *
-     * @param questions how many to ask. Each has another method and another violation's headline
+     * @param questions how many to ask. They differ in their method and in what goes wrong
      * @param likely    changes whose code has these words are tried first, which only saves time
      * @param scenarios each throws a violation if it finds one
      * @param runs      on which each scenario is tried

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Tries changes of one answer until it has its questions. It runs the answer in this process, which
@@ -32,60 +33,69 @@ public final class QuestionFinder<T> {
     /** Runs without faults: before a change is tried further, and before it becomes a question. */
     private static final int FEW_RUNS = 2, MANY_RUNS = 400;
 
-    /** A question with what it is about. */
-    private record Asked(SourceEdit edit, String headline, InterviewQuestion question) {}
+    /** @param problem why there are too few, as a clause; empty if there are enough */
+    public record Questions(List<InterviewQuestion> questions, String problem) {}
+
+    private record Asked(SourceEdit edit, InterviewQuestion question) {}
 
     private final Interviewed exercise;
     private final Plan<T> plan;
     private final AnswerCode code;
+    private final List<InterviewQuestion> earlier;
     private final List<Asked> asked = new ArrayList<>();
     /** Empty for an edit that does not compile, or that fails without faults. */
     private final Map<SourceEdit, Optional<Class<?>>> compiled = new HashMap<>();
 
-    private QuestionFinder(Interviewed exercise, Plan<T> plan, AnswerCode code) {
+    private QuestionFinder(Interviewed exercise, Plan<T> plan, AnswerCode code,
+            List<InterviewQuestion> earlier) {
         this.exercise = exercise;
         this.plan = plan;
         this.code = code;
+        this.earlier = earlier;
     }
 
-    /**
-     * At most one question for each of the titles in {@code wanted}, in which a topic's title may
-     * be repeated.
-     *
-     * @throws IllegalArgumentException with a clause that says why the answer cannot be used
-     */
-    public static List<InterviewQuestion> find(Interviewed exercise, AnswerCode code,
-            List<String> wanted, long seed) {
+    /** The questions that a paper still lacks, if it has {@code earlier} ones about other code. */
+    public static Questions find(Interviewed exercise, AnswerCode code,
+            List<InterviewQuestion> earlier, long seed) {
+        var finder = new QuestionFinder<>(exercise, exercise.interviewPlan(), code, earlier);
+        String problem;
         try {
-            return new QuestionFinder<>(exercise, exercise.interviewPlan(), code).find(wanted, seed);
+            problem = finder.search(seed);
         } catch (LearnersFault unusable) {
-            throw new IllegalArgumentException("it cannot be used: " + unusable.getMessage());
+            problem = unusable.getMessage();
         }
+        return new Questions(finder.asked.stream().map(Asked::question).toList(), problem);
     }
 
-    private List<InterviewQuestion> find(List<String> wanted, long seed) {
+    /** Returns the problem. Later topics build on earlier ones, so a failure ends the search. */
+    private String search(long seed) {
         Class<?> original;
         try {
             original = code.compile();
         } catch (IllegalArgumentException error) {
-            throw new IllegalArgumentException("it does not compile: " + error.getMessage(), error);
+            return "it does not compile: " + error.getMessage();
         }
-        if (!worksWithoutFaults(original, FEW_RUNS)) {
-            throw new IllegalArgumentException("it fails even without faults");
-        }
+        if (!worksWithoutFaults(original, FEW_RUNS)) return "it fails even without faults";
         List<SourceEdit> edits = Keyed.stream(seed, 0, 0).shuffled(AskableEdits.of(code));
+        String problem = "";
         for (Topic<T> topic : plan.topics()) {
-            long goal = asked.size() + wanted.stream().filter(topic.title()::equals).count();
-            if (asked.size() == goal) continue;
-            if (!passes(original, topic)) {
-                if (!asked.isEmpty()) break;
-                throw new IllegalArgumentException("it fails our runs on " + topic.title());
-            }
+            if (!lacks(topic)) continue;
+            if (!passes(original, topic)) return "it fails our runs on " + topic.title();
             for (SourceEdit edit : likelyFirst(edits, topic)) {
-                if (asked.size() < goal && isNew(edit, topic)) ask(edit, topic).map(asked::add);
+                if (lacks(topic) && isNew(edit, topic)) ask(edit, topic).ifPresent(asked::add);
             }
+            if (lacks(topic)) problem = "it yields too few questions on " + topic.title();
         }
-        return asked.stream().map(Asked::question).toList();
+        return problem;
+    }
+
+    private Stream<InterviewQuestion> questionsOn(Topic<T> topic) {
+        return Stream.concat(earlier.stream(), asked.stream().map(Asked::question))
+                .filter(question -> question.topic().equals(topic.title()));
+    }
+
+    private boolean lacks(Topic<T> topic) {
+        return questionsOn(topic).count() < topic.questions();
     }
 
     private List<SourceEdit> likelyFirst(List<SourceEdit> edits, Topic<T> topic) {
@@ -97,11 +107,8 @@ public final class QuestionFinder<T> {
 
     private boolean isNew(SourceEdit edit, Topic<T> topic) {
         return asked.stream().noneMatch(one -> one.edit().line() == edit.line()
-                || isOn(topic, one) && one.edit().body().equals(edit.body()));
-    }
-
-    private static boolean isOn(Topic<?> topic, Asked one) {
-        return one.question().topic().equals(topic.title());
+                || one.question().topic().equals(topic.title())
+                        && one.edit().body().equals(edit.body()));
     }
 
     private Optional<Asked> ask(SourceEdit edit, Topic<T> topic) {
@@ -109,12 +116,11 @@ public final class QuestionFinder<T> {
         HarmfulRun<T> harm = changed == null ? null : simplestHarm(changed, topic);
         if (harm == null) return Optional.empty();
         String headline = harm.violation().headline();
-        boolean isRepeat = asked.stream()
-                .anyMatch(one -> isOn(topic, one) && one.headline().equals(headline));
+        boolean isRepeat = questionsOn(topic).anyMatch(one -> one.run().ending().equals(headline));
         boolean isOwn = !isRepeat && plan.topics().stream().takeWhile(other -> other != topic)
                 .allMatch(earlier -> passes(changed, earlier));
         if (!isOwn || !worksWithoutFaults(changed, MANY_RUNS)) return Optional.empty();
-        return harm.account(plan.isMilestone()).map(account -> new Asked(edit, headline,
+        return harm.account(plan.isMilestone()).map(account -> new Asked(edit,
                 new InterviewQuestion(topic.title(), edit.method(),
                         InterviewQuestion.excerptOf(edit, code),
                         plan.guarantees().get(harm.violation().id()), account.story(),

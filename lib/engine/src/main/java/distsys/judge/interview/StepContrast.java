@@ -2,9 +2,9 @@ package distsys.judge.interview;
 
 import distsys.trace.Event;
 import distsys.trace.Kind;
-import distsys.trace.Shortened;
 import distsys.trace.Trace;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -12,7 +12,7 @@ import java.util.TreeSet;
 /** What the original code does differently in one step of two runs that are equal up to it. */
 final class StepContrast {
 
-    private static final int MOST_FIELDS = 4, LONGEST_VALUE = 160;
+    private static final int MOST_FIELDS = 4, LONGEST_VALUE = 160, CONTEXT = 12;
 
     private StepContrast() {}
 
@@ -39,9 +39,18 @@ final class StepContrast {
                 .filter(field -> !after.get(field).equals(instead.get(field))).toList();
         List<String> inMemory = fields.stream().filter(name -> !name.startsWith("disk")).toList();
         (inMemory.isEmpty() && sentences.isEmpty() ? fields : inMemory).stream().limit(MOST_FIELDS)
-                .forEach(field -> sentences.add("It leaves " + field + " = " + brief(after.get(field))
-                        + ", not " + brief(instead.getOrDefault(field, "unset")) + "."));
+                .forEach(field -> sentences.add("It leaves " + field + " = "
+                        + contrast(after.get(field), instead.getOrDefault(field, "unset")) + "."));
         return String.join(" ", sentences);
+    }
+
+    /** Two long values, such as logs, are shown from shortly before their first difference. */
+    private static String contrast(String right, String wrong) {
+        int same = Arrays.mismatch(right.toCharArray(), wrong.toCharArray());
+        int from = Math.max(right.length(), wrong.length()) <= LONGEST_VALUE ? 0
+                : right.lastIndexOf(' ', same - CONTEXT) + 1;
+        String gap = from == 0 ? "" : "…";
+        return gap + brief(right.substring(from)) + ", not " + gap + brief(wrong.substring(from));
     }
 
     /** The step's event, and all that its node did before the next handler ran anywhere. */
@@ -66,6 +75,6 @@ final class StepContrast {
     }
 
     private static String brief(String value) {
-        return Shortened.of(value, LONGEST_VALUE);
+        return value.length() <= LONGEST_VALUE ? value : value.substring(0, LONGEST_VALUE) + "…";
     }
 }

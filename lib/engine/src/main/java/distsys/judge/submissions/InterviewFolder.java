@@ -6,14 +6,15 @@ import distsys.judge.interview.InterviewPapers;
 import distsys.judge.interview.InterviewPapers.Source;
 import distsys.judge.interview.InterviewPapers.Student;
 import distsys.judge.interview.Interviewed;
+import distsys.judge.interview.Interviewed.Topic;
 import distsys.judge.submissions.InterviewProcess.Reply;
 import distsys.judge.submissions.InterviewProcess.Request;
+import distsys.trace.Shortened;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -27,11 +28,11 @@ import java.util.regex.Pattern;
 /** {@code ./course interview}: a paper for each student. See tools/course/teaching/interview.py. */
 public final class InterviewFolder {
 
-    private static final int AT_A_TIME = 2, WRONG_USE = 64;
+    private static final int AT_A_TIME = 2, WRONG_USE = 64, LONGEST_REASON = 300;
 
     private final Interviewed exercise;
     private final String lab, seed;
-    private final List<String> topics;
+    private final int questions;
     private final Path solutions;
 
     private InterviewFolder(Interviewed exercise, String seed, Path solutions) {
@@ -39,9 +40,7 @@ public final class InterviewFolder {
         this.seed = seed;
         this.solutions = solutions;
         lab = labOf(exercise.id());
-        topics = exercise.interviewPlan().topics().stream()
-                .flatMap(topic -> Collections.nCopies(topic.questions(), topic.title()).stream())
-                .toList();
+        questions = exercise.interviewPlan().topics().stream().mapToInt(Topic::questions).sum();
     }
 
     /**
@@ -89,7 +88,8 @@ public final class InterviewFolder {
     private static String classIn(Submission submission, Interviewed exercise) {
         Map<String, String> answers = submission.work().answers();
         if (answers.containsKey(exercise.id())) return answers.get(exercise.id());
-        List<String> fitting = Pattern.compile("\\bclass\\s+([\\p{L}\\w$]+)\\s+extends\\s+(?:\\w+\\.)*"
+        List<String> fitting = Pattern.compile("\\bclass\\s+([\\p{L}\\w$]+)\\s+extends\\s+(?:"
+                        + exercise.type().getPackageName() + "\\.)?"
                         + exercise.type().getSimpleName() + "\\b")
                 .matcher(Work.withoutComments(String.join("\n", submission.work().cells())))
                 .results().map(found -> found.group(1)).toList();
@@ -123,24 +123,23 @@ public final class InterviewFolder {
     private Student student(String name, List<Submission> handedIn) throws IOException {
         long own = Long.parseUnsignedLong(Store.digest(seed + " " + name).substring(0, 16), 16);
         Reply best = new Reply(Source.NONE, "there is no readable answer to lab " + lab);
+        int most = -1;
         for (Submission submission : likeliest(handedIn)) {
             Reply reply = InterviewProcess.ask(new Request(exercise.id(), submission.work().cells(),
-                    classIn(submission, exercise), topics, own));
+                    classIn(submission, exercise), List.of(), own));
             int count = reply.source().questions().size();
-            if (count >= topics.size()) return new Student(name, reply.source(), Source.NONE, "");
-            if (best.source().questions().isEmpty() || count > best.source().questions().size()) {
-                best = new Reply(reply.source(), submission.place() + (reply.problem().isEmpty()
-                        ? " yields too few" : " was not used: " + reply.problem()));
-            }
+            if (count == questions) return new Student(name, reply.source(), Source.NONE, "");
+            if (count <= most || count > questions) continue;
+            most = count;
+            best = new Reply(reply.source(), "of " + submission.place() + ": "
+                    + Shortened.of(reply.problem(), LONGEST_REASON).replaceFirst("\\.$", ""));
         }
-        var missing = new ArrayList<>(topics);
-        best.source().questions().forEach(question -> missing.remove(question.topic()));
         String reference =
                 Files.readString(solutions.resolve(exercise.id()).resolve("feedback/answer.java"));
-        Reply ours = InterviewProcess.ask(
-                new Request(exercise.id(), List.of(reference), exercise.answer(), missing, own));
-        if (!ours.problem().isEmpty()) throw new IOException("our reference: " + ours.problem());
-        return new Student(name, best.source(), ours.source(), best.problem().replaceFirst("\\.$", ""));
+        Reply ours = InterviewProcess.ask(new Request(exercise.id(), List.of(reference),
+                exercise.answer(), best.source().questions(), own));
+        return new Student(name, best.source(), ours.source(), best.problem()
+                + (ours.problem().isEmpty() ? "" : ". Ours fell short too: " + ours.problem()));
     }
 
     /** At most three: first those that answer the lab's last part, and of those the longest. */

@@ -1,9 +1,14 @@
 package distsys.judge.submissions;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import distsys.judge.edits.AnswerCode;
 import distsys.judge.grade.Exercises;
 import distsys.judge.interview.InterviewPapers.Source;
+import distsys.judge.interview.InterviewQuestion;
 import distsys.judge.interview.Interviewed;
 import distsys.judge.interview.QuestionFinder;
 import java.io.BufferedInputStream;
@@ -25,38 +30,56 @@ import java.util.List;
  */
 final class InterviewProcess {
 
-    /** Over ten times what an answer usually takes. */
-    private static final Apart.Patience PATIENCE =
-            new Apart.Patience(Duration.ofSeconds(240), 10, Duration.ofMinutes(10));
-    private static final ObjectMapper JSON = new ObjectMapper();
+    /** Of processor time and time spent blocked: over ten times what an answer usually takes. */
+    private static final Duration BUDGET = Duration.ofMinutes(4);
+    private static final Apart.Patience PATIENCE = new Apart.Patience(BUDGET, 10, BUDGET);
+    /** Characters. A reply usually has 50,000, and those of a whole class are kept. */
+    private static final int LONGEST_REPLY = 1_000_000;
+    /** A submission can write the reply itself, so nothing in it may be missing. */
+    private static final ObjectMapper JSON = new ObjectMapper()
+            .setDefaultSetterInfo(JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))
+            .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES);
 
     /**
      * What the process is asked.
      *
-     * @param topics see {@link QuestionFinder#find}
-     * @param seed   one student's own, from which the class's cannot be computed
+     * @param earlier the student's questions so far, which must not be repeated
+     * @param seed    one student's own, from which the class's cannot be computed
      */
-    record Request(String exercise, List<String> cells, String className, List<String> topics,
-                   long seed) {}
+    record Request(String exercise, List<String> cells, String className,
+                   List<InterviewQuestion> earlier, long seed) {}
 
-    /** @param problem why the answer cannot be used, as a clause; empty if it can */
+    /** @param problem why there are too few questions, as a clause; empty if there are enough */
     record Reply(Source source, String problem) {}
 
     private InterviewProcess() {}
 
     /** @throws IOException only if no process can be started */
     static Reply ask(Request request) throws IOException {
-        try (Apart process = Apart.start(InterviewProcess.class)) {
+        try (var allowance = new Allowance(BUDGET);
+             Apart process = Apart.start(InterviewProcess.class)) {
             process.be(PATIENCE);
+            process.charge(allowance);
             try {
                 process.wire().string(JSON.writeValueAsString(request));
                 process.wire().flush();
-                return JSON.readValue(process.wire().string(), Reply.class);
+                return read(process.wire().string());
             } catch (IOException ended) {
                 return new Reply(Source.NONE, process.cut().isEmpty()
-                        ? "it ended its process, or used up its memory" : "it never finished a run");
+                        ? "it ends its process, or uses up its memory" : "it never finishes a run");
             }
         }
+    }
+
+    /** Takes any text. */
+    static Reply read(String json) {
+        try {
+            Reply reply = json.length() > LONGEST_REPLY ? null : JSON.readValue(json, Reply.class);
+            if (reply != null) return reply;
+        } catch (JsonProcessingException forged) {
+            // it has the same result as one that is too long
+        }
+        return new Reply(Source.NONE, "it is too long, or interferes with its process");
     }
 
     /** Answers one request. */
@@ -81,8 +104,9 @@ final class InterviewProcess {
         var exercise = (Interviewed) Exercises.named(request.exercise());
         try {
             AnswerCode code = BareAnswer.of(request.cells(), request.className(), exercise);
-            return new Reply(new Source(code.text() + BareAnswer.helpersIn(code),
-                    QuestionFinder.find(exercise, code, request.topics(), request.seed())), "");
+            var found = QuestionFinder.find(exercise, code, request.earlier(), request.seed());
+            return new Reply(new Source(code.text() + BareAnswer.helpersIn(code), found.questions()),
+                    found.problem());
         } catch (IllegalArgumentException unusable) {
             return new Reply(Source.NONE, unusable.getMessage());
         }

@@ -13,9 +13,9 @@ import java.util.List;
 public record ProblemSheet(String title, int minutes, List<Entry> entries) {
 
     private static final String RULES = """
-            <p>You have %d minutes for %d points. Each problem stands alone. A part earns its points if it is wholly right. If its answer
-            has three or more items, and just one is wrong, extra or missing, it earns half; that excludes an order of steps, and ticking
-            every box. Where you are asked for a run or an argument, a verdict without one earns nothing.</p>
+            <p>You have %d minutes for %d points. Each problem stands alone. A part earns its points if it is wholly right. An answer with
+            three or more items earns half if just one is wrong, extra or missing. There is no such credit for numbering steps, or for
+            ticking every box. Where you are asked for a run or an argument, a verdict without one earns nothing.</p>
             """;
     private static final String MARKING = """
             <p><b>For markers.</b> If a part builds on an earlier wrong answer, mark its method. A run or an argument in the student's own

@@ -55,6 +55,8 @@ function argumentForm(problem, counted, buttons, {saved = {}, changed = () => {}
   verdict.fill(saved.given);
   words.value = typeof saved.words === "string" ? saved.words : "";
   words.addEventListener("input", () => tell(false));
+  // JupyterLab cancels every line break within a cell: evtKeydown in @jupyterlab/application.
+  words.addEventListener("beforeinput", event => event.stopPropagation(), true);
   state.isShown &&= Boolean(verdict.given());
   draw();
   const legend = make("legend", {}, part.question, " ", make("small", {}, part.instruction));

@@ -53,11 +53,11 @@ class InterviewPapersTest {
     }
 
     @Test void whatASubmissionSaysStaysTextAndTheRunStaysInTheKey() {
-        String markup = "<b x=\"'><script>";
-        var run = new PrintedRun(List.of(new PrintedRun.Line(markup, markup, markup, true)),
-                "SECRET" + markup, markup);
+        String markup = "<b x=\"'><script>", secret = "SECRET" + markup;
+        var run = new PrintedRun(List.of(new PrintedRun.Line(secret, secret, secret, true)), secret,
+                secret);
         var source = new Source(markup, List.of(new InterviewQuestion(markup, markup,
-                List.of(new Row(markup, 1, markup)), "SECRET" + markup, run, markup)));
+                List.of(new Row(markup, 1, markup)), secret, run, secret)));
         var plan = new Interviewed.Plan<>("", new TreeMap<>(), null, null, null, List.of());
         var all = new InterviewPapers("46", plan,
                 List.of(new Student(markup, source, source, markup)));
