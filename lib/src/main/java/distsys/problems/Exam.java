@@ -167,7 +167,8 @@ final class Exam {
             for (Slot slot : slots) {
                 Generator<?> form = slot.form(version);
                 Kind kind = slot.kind();
-                entries.add(new Entry(kind.isArgued() ? Variants.idOf(form) : kind.id(), kind.title(),
+                String id = kind.isArgued() ? Variants.idOf(form) : kind.id();
+                entries.add(new Entry(id, kind.title(),
                         fresh(form, texts, kind.isArgued() ? 1 : MOST_DRAWS), kind.minutes()));
             }
             versions.add(entries);

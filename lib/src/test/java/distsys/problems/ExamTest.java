@@ -69,8 +69,8 @@ class ExamTest {
         for (Kind kind : Catalog.ALL) {
             if (kind.isArgued() && kind.unit() > 1) continue;
             Problem problem = kind.deal(1, 1).problems().getFirst();
-            String key = new ProblemSheet("", 10, List.of(new Entry("", "", problem, kind.minutes())))
-                    .key("");
+            var entry = new Entry("", "", problem, kind.minutes());
+            String key = new ProblemSheet("", 10, List.of(entry)).key("");
             int[] points = POINTS.matcher(key).results()
                     .mapToInt(found -> Integer.parseInt(found.group(1))).toArray();
             int shares = kind.isArgued() ? 3 : problem.parts().size();
@@ -82,7 +82,8 @@ class ExamTest {
     @Test void aKeyHasAColumnForEachRightOrder() {
         var anyTwo = new Ordering("Any two?", List.of("<a>", "b", "c"),
                 taken -> taken.size() < 2 ? Ordering.Verdict.OPEN : Ordering.Verdict.SOLVED, "");
-        var sheet = new ProblemSheet("<i>", 0, List.of(new Entry("", "", new Problem().ask(anyTwo), 0)));
+        var sheet = new ProblemSheet("<i>", 0,
+                List.of(new Entry("", "", new Problem().ask(anyTwo), 0)));
         String key = sheet.key("");
         assertTrue(key.contains("any of these 6 columns"), key);
         assertEquals(3 * 7, key.split("<td").length - 1);

@@ -22,16 +22,17 @@ final class CommitInterview {
 
     static Plan<Party> plan() {
         List<Consumer<Trial<Party>>> scenarios = Stream.of(Weather.ROUGH, Weather.ALONE,
-                        Weather.LATE, Weather.DEAF, Weather.BLOCKED, Weather.MIDWAY, Weather.RELAPSE)
+                        Weather.LATE, Weather.DEAF, Weather.BLOCKED, Weather.MIDWAY,
+                        Weather.RELAPSE)
                 .map(CommitInterview::in).toList();
         List<Told> runs = IntStream.rangeClosed(1, 8)
                 .mapToObj(seed -> new Told(seed, 2, 1 + seed % 4)).toList();
         return new Plan<>("Take a coordinator and two or more participants. Messages may be "
                 + "delayed, reordered, duplicated or lost. A node may crash between any two lines, "
                 + "and may lose any write that it had not synced. It restarts as a new object, and "
-                + "calls `recover`. `finish` saves and syncs an outcome, and `tell` sends to all "
-                + "other participants. `patience` sets a timer, which calls `late` unless the node "
-                + "has finished by then.",
+                + "calls `recover`. `finish` saves and syncs an outcome, in place of any earlier "
+                + "one, and `tell` sends to all other participants. `patience` sets a timer, which "
+                + "calls `late` unless the node has finished by then.",
                 new TreeMap<>(Map.of("outcomes-differ",
                         "It is all or nothing: no node commits while another aborts.")),
                 trial -> CommitExercise.works(trial, Transaction.of(trial, Weather.CALM)),

@@ -190,7 +190,8 @@ final class Claims {
                         "At %s %s committed index %d, when the next index for its service was %d."
                                 .formatted(at(c.at()), c.who(), c.index(), last + 1), run, c.at())
                         .expected("index " + (last + 1), "index " + c.index()).because(lastCommit(run, c.at()), "")
-                        .because(c.at(), "Its service needed index %d next, but got %d".formatted(last + 1, c.index()) + Rulebook.see(12, run));
+                        .because(c.at(), "Its service needed index %d next, but got %d".formatted(last + 1, c.index())
+                                + Rulebook.see(12, run));
             }
             applied.put(new Life(c.who(), c.life()), c.index());
         }

@@ -85,7 +85,8 @@ final class Majorities {
             return Claims.shown("note-committed-without-majority", "A note is committed without a majority.",
                     when + " Judging by the messages it had received, only "
                     + names(received, run) + " could have had that note.", run, commit.at())
-                    .because(commit.at(), "As far as it could know, only " + names(received, run) + " had the note" + Rulebook.see(11, run));
+                    .because(commit.at(), "As far as it could know, only " + names(received, run) + " had the note"
+                            + Rulebook.see(11, run));
         }
         if (onDisk && synced.size() <= run.size() / 2) {
             return Claims.shown("note-committed-before-majority-saved", "A note is committed before a majority has saved it.",

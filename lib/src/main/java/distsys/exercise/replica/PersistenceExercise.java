@@ -196,7 +196,8 @@ public final class PersistenceExercise implements LabPart, Interviewed {
                 String detail = "In the last second nobody asked for anything, and %s called disk().sync() %d times."
                         .formatted(sync.node(), times);
                 throw Claims.shown("disk-never-rest", "The disk is never at rest.", detail, run, sync).expected("at most " + SYNCS, times)
-                        .because(sync, "This was the first of " + times + " syncs in a second without any new note" + Rulebook.see(14, run));
+                        .because(sync, "This was the first of " + times + " syncs in a second without any new note"
+                                + Rulebook.see(14, run));
             }
         });
     }

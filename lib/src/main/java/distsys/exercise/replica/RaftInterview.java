@@ -25,11 +25,11 @@ final class RaftInterview {
 
     static Plan<Node<?>> plan() {
         return new Plan<>("A run may have three servers or five; some changes need five. Messages "
-                + "may be delayed, reordered, duplicated or lost, and a timer may fire late. A server "
-                + "may crash between any two lines. It restarts as a new object, and may have lost "
-                + "any write that it had not synced. The guarantees are about the calls `leads` and "
-                + "`commit`. A client’s command arrives in `propose`, `after` sets or restarts a "
-                + "timer, and `id().index()` counts from 0. Ignore any snapshots.",
+                + "may be delayed, reordered, duplicated or lost, and a timer may fire late. A "
+                + "server may crash between any two lines. It restarts as a new object, and may "
+                + "have lost any write that it had not synced. The guarantees are about the calls "
+                + "`leads` and `commit`. A client’s command arrives in `propose`, `after` sets or "
+                + "restarts a timer, and `id().index()` counts from 0. Ignore any snapshots.",
                 new TreeMap<>(Map.of("two-leaders-one-term", "No term has two leaders.",
                         "servers-disagree",
                         "No two servers ever commit different commands at the same index.")),

@@ -58,8 +58,8 @@ public final class GfsRun implements Generator<GfsRun.Build> {
 
     private static String explanation(List<GfsAttempt> example) {
         var replicas = GfsReplicas.after(example);
-        return ("Any order works if it leaves these records, and each client’s last attempt is the one that receives “done”. In one "
-                + "such run, cs1 writes %s. A refusal leaves a gap and nothing is undone, so cs2 holds %s, and cs3 holds %s.")
+        return ("An order must leave these records, and each client’s last attempt must be the one that receives “done”. In such a "
+                + "run, cs1 writes %s. A refusal leaves a gap and nothing is undone, so cs2 holds %s, and cs3 holds %s.")
                 .formatted(String.join(" ", replicas.blocks(1)), String.join(" ", replicas.blocks(2)),
                         String.join(" ", replicas.blocks(3)));
     }

@@ -161,7 +161,7 @@ public final class GossipRounds implements Generator<GossipRounds.Instance> {
         List<String> left = remaining(tail, tail.pulls());
         return Typed.number(question, left.size())
                 .mistake(remaining(tail, !tail.pulls()).size(), "That fits " + (tail.pulls() ? "push. " : "pull. ") + rule)
-                .explained(rule, rule + " That leaves about " + String.join(", then ", left) + ".");
+                .explained(rule, rule + " That leaves " + (left.size() > 1 ? "about " : "") + String.join(", then ", left) + ".");
     }
 
     /** The expected number of susceptible sites after each round. */

@@ -35,10 +35,10 @@ final class FencedTakeover {
                             + "epoch, to its backups. When any one backup replies with a length k, "
                             + "the primary acknowledges the first k writes in its own log to their "
                             + "clients.",
-                    "A backup ignores a log from an epoch below its own. Otherwise, it keeps "
-                            + "either that log or its own, whichever is more up to date (by the "
-                            + "epoch it came from, then by length). Its reply holds only the "
-                            + "length of the log that it kept.",
+                    "A backup ignores a log from an epoch below its own, and does not reply. "
+                            + "Otherwise, it keeps either that log or its own, whichever is more "
+                            + "up to date (by the epoch it came from, then by length), and replies "
+                            + "with only the length of the log that it kept.",
                     "The controller fences both backups: each adopts epoch 2, and reports its "
                             + "log’s length.",
                     "Once it has both reports, the controller promotes the backup with the longer "

@@ -182,7 +182,7 @@ final class MajorityStore {
                         + "completes although only one replica has it.",
                 List.of("A replica acknowledges a write, crashes, and recovers from responses that "
                                 + "the other two sent before they had that write.",
-                        "The write completes with that acknowledgement and one other.",
+                        "The write completes with that acknowledgement and one more.",
                         "A read hears from the restarted replica and the third one, neither of "
                                 + "which has the write."),
                 search(DisklessKeeper::new, 1, MidWriteOwner::new),
@@ -193,7 +193,7 @@ final class MajorityStore {
         return Variant.safe("nearby-replica", STORE,
                 "Reads are frequent, and r0 is much closer to the client than the others are. A "
                         + "colleague changes rules 3 and 4. A write is complete when r0 and at "
-                        + "least one other replica have acknowledged it. A read returns as soon as "
+                        + "least one of r1 and r2 have acknowledged it. A read returns as soon as "
                         + "r0 has responded, even alone, or else when both r1 and r2 have. It "
                         + "still takes the highest version among its responses.",
                 "A complete write is on r0, and on at least one of r1 and r2. These replicas "

@@ -155,7 +155,7 @@ final class PaxosBallots {
                 List.of("Two servers accept one value, which is not enough to choose it.",
                         "The other three choose a different value, in a higher ballot whose "
                                 + "answers allow it to propose that value.",
-                        "A still higher ballot hears from the first two servers and one other, "
+                        "A still higher ballot hears from the first two servers and a third, "
                                 + "so it proposes the first value, which is then chosen too."),
                 afterTwoBallots(MostReported::new), afterTwoBallots(Proposer::new));
     }

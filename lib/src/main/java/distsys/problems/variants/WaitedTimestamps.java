@@ -168,7 +168,7 @@ final class WaitedTimestamps {
                         + "stays, but after a long transaction the server need not wait at all.",
                 "Suppose that T1 ends before T2 begins. T1’s server sent the receipt only when "
                         + "its earliest was greater than T1’s timestamp, so the true time had "
-                        + "passed that timestamp when T1 ended, whoever chose it and however "
+                        + "passed that timestamp when T1 ended, no matter who chose it or how "
                         + "short the wait was. T2’s client reads its clock after T2 begins, and "
                         + "its latest is at least the true time. So T1’s timestamp < T1’s end < "
                         + "T2’s beginning ≤ T2’s timestamp. Transactions that overlap may get "

@@ -68,6 +68,8 @@ class JavaFilesTest {
         var work = read("package a;\n\n" + IMPORT + "class Other { }\n" + COUNT.formatted("\n\n4 +"));
         var fault = assertThrows(LearnersFault.class, () -> Definitions.of(work).named("MyCount"));
         assertTrue(fault.getMessage().contains("does not compile: line 7 of its file"), fault::getMessage);
+        var typo = read(IMPORT + COUNT.formatted("\nfuor"));
+        assertTrue(assertThrows(LearnersFault.class, () -> Definitions.of(typo).named("MyCount")).getMessage().contains("fuor"));
         assertTrue(read("package a;\nimport static a.Other.max;\n" + COUNT.formatted("max()"),
                 "package a;\nclass Other { static int max() { return 4; } }").problem().contains("as in Other.max."));
     }

@@ -97,7 +97,9 @@ class CapProblemsTest {
         }
 
         private void begin(Op op) {
-            newest = copies = confirmations = 0;
+            newest = 0;
+            copies = 0;
+            confirmations = 0;
             if (design instanceof Primary(int primary, boolean readsLocally)) {
                 if (!op.isWrite && readsLocally) results.put(op.turn, value);
                 else send(members().get(primary), new Forward(op));

@@ -144,8 +144,8 @@ final class CheckedRun implements Experiment {
         String[] values = NamedValues.in(finding.detail(), finding.trace());
         View view = new View(finding.trace(), headed, Extras.NONE.following(values));
         boolean isAtEvent = clues.overdue() == null && (!finding.marked().isEmpty() || marks.isEmpty());
-        view = view.explaining(new Evidence(answer.type().getSimpleName(), inheritedFields(answer.type()), finding.shownHeadline(), isAtEvent,
-                clues.events(), clues.overdue(), callsInRun()));
+        view = view.explaining(new Evidence(answer.type().getSimpleName(), inheritedFields(answer.type()), finding.shownHeadline(),
+                isAtEvent, clues.events(), clues.overdue(), callsInRun()));
         try {
             Shown chosen = answer.exercise.picture(finding.trace(), marks);
             return chosen == null ? view : view.openingAs(following(chosen, values).html());

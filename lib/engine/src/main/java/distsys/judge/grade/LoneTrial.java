@@ -11,6 +11,7 @@ import distsys.trace.Kind;
 import distsys.trace.Trace;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -70,6 +71,11 @@ public final class LoneTrial {
         return tap.traces;
     }
 
+    /** The names of the fields that the answer has from the library. */
+    public Set<String> inheritedFields() {
+        return CheckedRun.inheritedFields(answer);
+    }
+
     /** The number of the running simulation's latest event. */
     public long latestEvent() {
         return subject.log.event.getAsLong();
@@ -93,7 +99,7 @@ public final class LoneTrial {
         var end = new Description.Mark(e -> e.seq() == last, violation.headline(), true);
         Description look = exercise.view().headed(null, null, List.of(end));
         return new View(clues.completing(trace), look, Extras.NONE)
-                .explaining(new Evidence(answer.getSimpleName(), CheckedRun.inheritedFields(answer),
+                .explaining(new Evidence(answer.getSimpleName(), inheritedFields(),
                         violation.headline(), true, clues.events(), null, List.of()));
     }
 

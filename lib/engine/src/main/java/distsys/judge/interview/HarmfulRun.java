@@ -80,12 +80,13 @@ record HarmfulRun<T>(Exercise exercise, Class<?> changed, Consumer<Trial<T>> sce
         }
         Event step = LoneTrial.handlerOf(events.get(breaks), trace);
         PrintedRun story = shown.explaining(TellingSteps.of(trace, step, isMilestone))
-                .printed(Sizes.MIDDLE, event -> event == step.seq());
+                .printed(Sizes.WIDE, event -> event == step.seq());
         if (story.lines().stream().noneMatch(PrintedRun.Line::isMarked)) return Optional.empty();
         return changedUntil(step.seq() - 1, true).simulations().reversed().stream()
                 .filter(other -> other.has(step.seq()) && other.event(step.seq()).equals(step))
                 .findFirst()
-                .map(original -> StepContrast.of(step, original, shown.simulations().get(simulation)))
+                .map(original -> StepContrast.of(step, original,
+                        shown.simulations().get(simulation), shown.inheritedFields()))
                 .filter(contrast -> !contrast.isEmpty()).map(text -> new Account(story, text));
     }
 

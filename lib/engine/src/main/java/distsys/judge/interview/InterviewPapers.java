@@ -1,5 +1,6 @@
 package distsys.judge.interview;
 
+import static distsys.judge.interview.InterviewQuestion.depthOf;
 import static distsys.see.text.Markup.xml;
 
 import distsys.judge.interview.InterviewQuestion.Row;
@@ -27,10 +28,11 @@ public record InterviewPapers(String lab, Interviewed.Plan<?> plan, List<Student
             and which messages arrive, in order. Give 1 if it has a gap that you can fill.</li>
             <li>1 point: the run goes on until a guarantee breaks, and the student says what
             clashes, in any words.</li>
-            <li>1 point: the student points to the step at which the change matters, and says what
-            the original does there. In our run, that step has a ★.</li></ul>
-            <p>Our runs leave out routine steps, and a step's small print says what it changed. A
-            numbered rule is one of the lab's own.</p>
+            <li>1 point: the student points to a step at which the change matters, and says what
+            the original does there. There may be several, and any of them counts.</li></ul>
+            <p>In our runs, a ★ marks the last step at which the original code would have prevented
+            the failure. Routine steps are left out, and the small print says what a step changed. A
+            numbered rule is one of the lesson's.</p>
             """;
     private static final String CSS = """
             article + article, .listing { break-before: page; }
@@ -40,8 +42,19 @@ public record InterviewPapers(String lab, Interviewed.Plan<?> plan, List<Student
             .changed { background: #eee; print-color-adjust: exact; }
             .excerpt .changed td { font-weight: bold; }
             .listing > div { columns: 2; column-gap: 4mm; font: 6.5pt/1.25 monospace; }
+            .listing > .short { columns: 1; font-size: 8.5pt; }
+            .excerpt { break-before: avoid; break-inside: avoid; }
             .listing p { margin: 0; padding-left: 7em; text-indent: -7em; white-space: pre-wrap; }
             """;
+    /** Each run and its picture are on a page of their own, if they fit. */
+    private static final String KEY_CSS = """
+            section { break-inside: auto; }
+            section + section { break-before: page; }
+            li { break-inside: avoid; }
+            .ds-run { max-height: none; }
+            """;
+    /** In lines, for a listing that fits on a page in one column. */
+    private static final int SHORT_LISTING = 60;
 
     /** Questions about one answer. The listing has no comments, which would answer them. */
     public record Source(String listing, List<InterviewQuestion> questions) {
@@ -82,7 +95,7 @@ public record InterviewPapers(String lab, Interviewed.Plan<?> plan, List<Student
                 .map(one -> "<li>" + xml(one.name() + ": " + one.notice()) + "</li>")
                 .collect(Collectors.joining());
         String title = "Key: interviews on lab " + lab;
-        return Printout.forStaff(title, CSS + "section { break-inside: auto; }",
+        return Printout.forStaff(title, CSS + KEY_CSS,
                 "<article><h1>" + title + "</h1><p>" + xml(note)
                 + "</p>" + RUBRIC + "<ul>" + notices + "</ul></article>"
                 + students.stream().map(this::keyOf).collect(Collectors.joining()));
@@ -96,8 +109,8 @@ public record InterviewPapers(String lab, Interviewed.Plan<?> plan, List<Student
                 + "with − are removed, and lines with + are added. <b>Describe a run in which the "
                 + "changed code breaks a guarantee.</b> Say which faults strike and which messages "
                 + "arrive, in order; at which step the change matters; and what the original does "
-                + "there. Start from new nodes; you may sum up routine steps, as in “n0 wins term 1” "
-                + "or “all vote yes”. The guarantees are:</p><ul>" + guarantees + "</ul><p>"
+                + "there. Start from new nodes; you may sum up routine steps, as in “n0 wins term "
+                + "1” or “all vote yes”. The guarantees are:</p><ul>" + guarantees + "</ul><p>"
                 + xml(plan.faults()).replaceAll("`([^`]+)`", "<code>$1</code>") + "</p>"
                 + questions(student, false)
                 + listing("Your code", student.name(), student.own())
@@ -112,8 +125,8 @@ public record InterviewPapers(String lab, Interviewed.Plan<?> plan, List<Student
     private static String heading(String what, Student student) {
         String version = Hash.of(student.questions().stream()
                 .map(question -> question.excerpt().toString()).toArray(String[]::new));
-        return "<h1>" + xml(what + ": " + student.name()) + "</h1><p>Version " + version + " &emsp; "
-                + POINTS * student.questions().size() + " points</p>";
+        return "<h1>" + xml(what + ": " + student.name()) + "</h1><p>Version " + version
+                + " &emsp; " + POINTS * student.questions().size() + " points</p>";
     }
 
     private static String questions(Student student, boolean isKey) {
@@ -125,9 +138,11 @@ public record InterviewPapers(String lab, Interviewed.Plan<?> plan, List<Student
                     : "<p><b>This run breaks:</b> " + xml(question.guarantee())
                             + "<br><b>At the ★, the original code differs:</b> "
                             + xml(question.original()) + "</p>" + question.run().html();
-            return "<section><h2>%d. In <code>%s</code>, in %s code%s</h2>%s%s</section>".formatted(
-                    at + 1, xml(question.method()), isOwn ? isKey ? "their" : "your" : "our",
-                    Printout.points(POINTS), excerpt(question.excerpt()), answer);
+            return ("<section><h2>%d. In <code>%s</code>, in %s code%s "
+                    + "<small class=\"points\">· %s</small></h2>%s%s</section>").formatted(at + 1,
+                    xml(question.method()), isOwn ? isKey ? "their" : "your" : "our",
+                    Printout.points(POINTS), xml(student.name()), excerpt(question.excerpt()),
+                    answer);
         }).collect(Collectors.joining());
     }
 
@@ -149,11 +164,8 @@ public record InterviewPapers(String lab, Interviewed.Plan<?> plan, List<Student
                 .mapToObj(at -> "<p>%3d %s%s</p>".formatted(at + 1,
                         " ".repeat(depthOf(lines.get(at)) / 2), xml(lines.get(at).strip())))
                 .collect(Collectors.joining("", "<div class=\"listing\"><h2>"
-                        + xml(title + ", without its comments (" + student + ")") + "</h2><div>",
+                        + xml(title + ", without its comments (" + student + ")") + "</h2><div"
+                        + (lines.size() <= SHORT_LISTING ? " class=\"short\">" : ">"),
                         "</div></div>"));
-    }
-
-    private static int depthOf(String line) {
-        return line.length() - line.stripLeading().length();
     }
 }

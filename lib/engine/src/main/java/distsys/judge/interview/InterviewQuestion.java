@@ -17,13 +17,14 @@ import java.util.List;
 public record InterviewQuestion(String topic, String method, List<Row> excerpt, String guarantee,
                                 PrintedRun run, String original) {
 
-    private static final int CONTEXT = 3;
+    /** In lines. The rest of a method often shows what the change leads to, so more of it fits. */
+    private static final int CONTEXT = 3, LONGEST_REST = 9;
 
     /**
      * A line of the excerpt.
      *
      * @param sign   "−" if it is removed, "+" if it is added, and otherwise empty
-     * @param number in the listing, from 1; 0 if it is added
+     * @param number in the listing, from 1; 0 if it is added, or marks a gap
      */
     public record Row(String sign, int number, String code) {}
 
@@ -40,15 +41,22 @@ public record InterviewQuestion(String topic, String method, List<Row> excerpt, 
         // The lines that a statement moves past stay as they are.
         int kept = added.isEmpty() ? -1 : removed.indexOf(added.getFirst());
         boolean isMove = kept > 0 && added.size() == removed.size()
-                && added.subList(0, added.size() - kept).equals(removed.subList(kept, added.size()));
+                && added.subList(0, added.size() - kept)
+                        .equals(removed.subList(kept, added.size()));
         for (int at = 0; at < removed.size(); at++) {
             rows.add(new Row(isMove && at >= kept ? "" : "−", first + at + 1, removed.get(at)));
         }
         added.stream().skip(isMove ? added.size() - kept : 0).filter(line -> !line.isBlank())
                 .forEach(line -> rows.add(new Row("+", 0, line)));
-        int bottom = Math.min(last + CONTEXT, lineAt(code, edit.body().to()));
+        int end = lineAt(code, edit.body().to());
+        int bottom = end - last <= LONGEST_REST ? end : last + CONTEXT;
         for (int at = last + 1; at <= bottom; at++) rows.add(new Row("", at + 1, before.get(at)));
+        if (bottom < end) rows.add(new Row("", 0, " ".repeat(depthOf(before.get(bottom))) + "…"));
         return rows;
+    }
+
+    static int depthOf(String line) {
+        return line.length() - line.stripLeading().length();
     }
 
     private static int lineAt(AnswerCode code, int position) {

@@ -19,7 +19,7 @@ public interface Interviewed extends Exercise {
     /**
      * Where to look for questions, and what to tell the student.
      *
-     * @param faults        what may go wrong, and what the library's calls do; with `code` in backticks
+     * @param faults        what may go wrong, and what the library's calls do; code is in backticks
      * @param guarantees    the safety properties that a run may break, a sentence each, by the id
      *                      of their violation. A check also fails for lesser reasons
      * @param withoutFaults fails if the answer goes wrong, or does not work, in a run without any

@@ -1,5 +1,7 @@
 package distsys.judge.interview;
 
+import distsys.see.text.Value;
+import distsys.see.text.Words;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
@@ -7,7 +9,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** What the original code does differently in one step of two runs that are equal up to it. */
 final class StepContrast {
@@ -16,16 +21,18 @@ final class StepContrast {
 
     private StepContrast() {}
 
-    /** Sentences about the original; empty if the step shows no difference. */
-    static String of(Event step, Trace original, Trace changed) {
+    /**
+     * Sentences about the original; empty if the step shows no difference.
+     *
+     * @param inherited the names of fields that are not in the printed code
+     */
+    static String of(Event step, Trace original, Trace changed, Set<String> inherited) {
         List<Event> right = effects(step, original), wrong = effects(step, changed);
         var sentences = new ArrayList<String>();
-        if (!sent(right).equals(sent(wrong))) {
-            sentences.add("It sends " + (sent(right).isEmpty() ? "nothing"
-                    : brief(String.join(" and ", sent(right)))) + ".");
-        }
-        if (syncs(right) != syncs(wrong)) {
-            sentences.add(syncs(right) ? "It syncs its disk." : "It does not sync.");
+        String sent = all(Kind.SEND, right), sentInstead = all(Kind.SEND, wrong);
+        if (!sent.equals(sentInstead)) sentences.add(instead("send", sent, sentInstead));
+        if (syncs(right) && !syncs(wrong)) {
+            sentences.add("It saves its state, and syncs.");
         } else if (syncsFirst(right) && !syncsFirst(wrong)) {
             sentences.add("It syncs before it sends.");
         }
@@ -34,23 +41,53 @@ final class StepContrast {
         }
         Map<String, String> after = original.state(step.node(), right.getLast().seq());
         Map<String, String> instead = changed.state(step.node(), wrong.getLast().seq());
-        // A field in memory says it better than its copy on the disk.
         List<String> fields = new TreeSet<>(after.keySet()).stream()
                 .filter(field -> !after.get(field).equals(instead.get(field))).toList();
-        List<String> inMemory = fields.stream().filter(name -> !name.startsWith("disk")).toList();
-        (inMemory.isEmpty() && sentences.isEmpty() ? fields : inMemory).stream().limit(MOST_FIELDS)
-                .forEach(field -> sentences.add("It leaves " + field + " = "
-                        + contrast(after.get(field), instead.getOrDefault(field, "unset")) + "."));
+        // The student's own field says it better than its copy on the disk, or one of ours.
+        List<String> own = fields.stream()
+                .filter(name -> !name.startsWith("disk") && !inherited.contains(name)).toList();
+        String logged = all(Kind.LOG, right), loggedInstead = all(Kind.LOG, wrong);
+        if (!logged.equals(loggedInstead)) sentences.add(instead("log", logged, loggedInstead));
+        (own.isEmpty() && sentences.isEmpty() ? fields : own).stream()
+                .flatMap(field -> differences(field, Value.of(after.get(field)),
+                        Value.of(instead.getOrDefault(field, "unset"))))
+                .limit(MOST_FIELDS).forEach(sentences::add);
         return String.join(" ", sentences);
     }
 
+    private static String instead(String verb, String right, String wrong) {
+        if (right.isEmpty()) return "It does not " + verb + " " + brief(wrong) + ".";
+        return "It " + verb + "s " + brief(right) + (wrong.isEmpty() ? "" : ", not " + brief(wrong))
+                + ".";
+    }
+
+    /** Goes into records, maps and arrays of the same shape. */
+    static Stream<String> differences(String name, Value right, Value wrong) {
+        if (right.text().equals(wrong.text())) return Stream.empty();
+        List<String> keys = keys(right);
+        if (keys.isEmpty() || !keys.equals(keys(wrong)) || !right.name().equals(wrong.name())
+                || keys.contains("") && !(right.isList() && right.text().endsWith("]"))) {
+            return Stream.of(contrast(name, right.text(), wrong.text()));
+        }
+        return IntStream.range(0, keys.size()).boxed().flatMap(at -> {
+            String key = keys.get(at).isEmpty() ? at.toString() : keys.get(at);
+            return differences(name + (right.name().isEmpty() ? "[" + key + "]" : "." + key),
+                    right.parts().get(at).value(), wrong.parts().get(at).value());
+        });
+    }
+
+    private static List<String> keys(Value value) {
+        return value.parts().stream().map(Value.Part::name).toList();
+    }
+
     /** Two long values, such as logs, are shown from shortly before their first difference. */
-    private static String contrast(String right, String wrong) {
+    private static String contrast(String name, String right, String wrong) {
         int same = Arrays.mismatch(right.toCharArray(), wrong.toCharArray());
         int from = Math.max(right.length(), wrong.length()) <= LONGEST_VALUE ? 0
                 : right.lastIndexOf(' ', same - CONTEXT) + 1;
         String gap = from == 0 ? "" : "…";
-        return gap + brief(right.substring(from)) + ", not " + gap + brief(wrong.substring(from));
+        return "It leaves " + name + " = " + gap + brief(right.substring(from)) + ", not " + gap
+                + brief(wrong.substring(from)) + ".";
     }
 
     /** The step's event, and all that its node did before the next handler ran anywhere. */
@@ -61,9 +98,10 @@ final class StepContrast {
                 .filter(e -> step.node().equals(e.node())).toList();
     }
 
-    private static List<String> sent(List<Event> effects) {
-        return effects.stream().filter(e -> e.kind() == Kind.SEND).map(Event::payload).distinct()
-                .toList();
+    private static String all(Kind kind, List<Event> effects) {
+        return String.join(" and ", effects.stream().filter(e -> e.kind() == kind)
+                .map(e -> kind == Kind.LOG ? "“" + Words.said(e.payload()) + "”" : e.payload())
+                .distinct().toList());
     }
 
     private static boolean syncs(List<Event> effects) {
@@ -71,7 +109,8 @@ final class StepContrast {
     }
 
     private static boolean syncsFirst(List<Event> effects) {
-        return syncs(effects) && !syncs(effects.stream().dropWhile(e -> e.kind() != Kind.SEND).toList());
+        return syncs(effects)
+                && !syncs(effects.stream().dropWhile(e -> e.kind() != Kind.SEND).toList());
     }
 
     private static String brief(String value) {

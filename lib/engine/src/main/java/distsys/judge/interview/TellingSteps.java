@@ -1,5 +1,6 @@
 package distsys.judge.interview;
 
+import distsys.judge.grade.LoneTrial;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
  */
 final class TellingSteps {
 
-    private static final int MOST_MILESTONES = 5, MOST_CHANGES = 12;
+    private static final int MOST_MILESTONES = 5, MOST_CHANGES = 12, MOST_OF_A_QUORUM = 2;
     /** A field that changes in a larger share of all steps only counts ticks. */
     private static final double BUSIEST = 0.5;
 
@@ -33,10 +34,23 @@ final class TellingSteps {
                         e -> e.seq() > decisive.seq())
                 .thenComparing(e -> !e.node().equals(decisive.node()))
                 .thenComparing(e -> Math.abs(e.seq() - decisive.seq()));
-        return Stream.of(Stream.of(decisive),
-                        trace.events().reversed().stream().filter(isMilestone).limit(MOST_MILESTONES),
-                        changing(trace).stream().sorted(relevance).limit(MOST_CHANGES))
+        List<Event> changes = changing(trace);
+        List<Event> milestones = trace.events().reversed().stream().filter(isMilestone)
+                .limit(MOST_MILESTONES).toList();
+        return Stream.of(Stream.of(decisive), milestones.stream(),
+                        milestones.stream().flatMap(one -> quorumBehind(one, changes, trace)),
+                        changes.stream().sorted(relevance).limit(MOST_CHANGES))
                 .flatMap(events -> events).map(Event::seq).distinct().toList();
+    }
+
+    /** Where a message completed a count, such as of votes: the like ones that came just before. */
+    private static Stream<Event> quorumBehind(Event milestone, List<Event> changes, Trace trace) {
+        Event last = LoneTrial.handlerOf(milestone.seq(), trace);
+        if (milestone.kind() == Kind.CRASH || last.kind() != Kind.DELIVER) return Stream.empty();
+        return changes.reversed().stream()
+                .filter(e -> e.seq() < last.seq() && e.node().equals(last.node()))
+                .takeWhile(e -> e.kind() == Kind.DELIVER).filter(e -> e.type().equals(last.type()))
+                .limit(MOST_OF_A_QUORUM);
     }
 
     /** The events whose handlers changed a field, apart from starts and silent timers. */
@@ -59,7 +73,8 @@ final class TellingSteps {
         var found = new ArrayList<Event>();
         fields.forEach((e, own) -> {
             boolean isServer = e.node().name().matches("n\\d+");     // the check's clients are not
-            boolean isIdle = e.kind() == Kind.START || e.kind() == Kind.FIRE && !speakers.contains(e);
+            boolean isIdle = e.kind() == Kind.START
+                    || e.kind() == Kind.FIRE && !speakers.contains(e);
             if (isServer && !isIdle && own.stream().anyMatch(isNews)) found.add(e);
         });
         return found;

@@ -294,7 +294,10 @@ final class Definitions implements AutoCloseable {
         if (status == Snippet.Status.REJECTED || status == Snippet.Status.RECOVERABLE_NOT_DEFINED && missing(last).isEmpty()) {
             throw LearnersFault.unusable("Class " + name + " does not compile: " + diagnosis(last));
         }
-        if (status == Snippet.Status.RECOVERABLE_NOT_DEFINED) {
+        // A notebook's kernel would have kept such a class, and let its methods throw. A file has no cell that could still be run.
+        if (status == Snippet.Status.RECOVERABLE_NOT_DEFINED || files && status == Snippet.Status.RECOVERABLE_DEFINED) {
+            Optional<String> guess = slip(last).filter(advice -> advice.endsWith("?"));
+            if (guess.isPresent()) throw LearnersFault.unusable("Class " + name + " does not compile: " + guess.get());
             throw LearnersFault.unusable("Class " + name + " uses a name that is not defined: " + missing(last) + "."
                     + (files && missing(last).contains("class ") ? " A Java file needs the imports from the assignment's first cell." : ""));
         }

@@ -24,9 +24,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Finds the questions about one answer, in a process with the grader's {@link Walls}. A node's fields
- * cannot leave its process, so the runs are made in there too. Whoever takes it over can change the
- * text of their own paper and key, and nothing else.
+ * Finds the questions about one answer, in a process with the grader's {@link Walls}. A node's
+ * fields cannot leave its process, so the runs are made in there too. Code that takes it over can
+ * change the text of its own paper and key, and nothing else.
  */
 final class InterviewProcess {
 
@@ -85,7 +85,8 @@ final class InterviewProcess {
     /** Answers one request. */
     public static void main(String[] args) throws IOException {
         Wire wire = Wire.ofGrader(
-                new DataInputStream(new BufferedInputStream(new FileInputStream(FileDescriptor.in))),
+                new DataInputStream(
+                        new BufferedInputStream(new FileInputStream(FileDescriptor.in))),
                 new DataOutputStream(
                         new BufferedOutputStream(new FileOutputStream(FileDescriptor.out))));
         Silence.install();
@@ -93,7 +94,8 @@ final class InterviewProcess {
         try {
             wire.out().writeInt(Child.READY);
             wire.flush();
-            wire.string(JSON.writeValueAsString(reply(JSON.readValue(wire.string(), Request.class))));
+            Request request = JSON.readValue(wire.string(), Request.class);
+            wire.string(JSON.writeValueAsString(reply(request)));
             wire.flush();
         } finally {
             Runtime.getRuntime().halt(0);       // whatever threads it left; see Apart.KILLED
@@ -105,8 +107,8 @@ final class InterviewProcess {
         try {
             AnswerCode code = BareAnswer.of(request.cells(), request.className(), exercise);
             var found = QuestionFinder.find(exercise, code, request.earlier(), request.seed());
-            return new Reply(new Source(code.text() + BareAnswer.helpersIn(code), found.questions()),
-                    found.problem());
+            String listing = code.text() + BareAnswer.helpersIn(code);
+            return new Reply(new Source(listing, found.questions()), found.problem());
         } catch (IllegalArgumentException unusable) {
             return new Reply(Source.NONE, unusable.getMessage());
         }

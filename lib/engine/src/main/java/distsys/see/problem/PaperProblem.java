@@ -79,12 +79,14 @@ final class PaperProblem {
         String count = all.size() == 1 ? "the only right order"
                 : all.size() <= Ordering.MOST_PRINTED ? "any of these " + all.size() + " columns"
                 : "any of " + all.size() + " orders; here are the first " + Ordering.MOST_PRINTED;
-        var table = new StringBuilder("<table style=\"" + INDENTED + ";border-collapse:collapse\">");
+        var table = new StringBuilder(
+                "<table style=\"border-collapse:collapse;" + INDENTED + "\">");
         for (int step = 0; step < part.offered().size(); step++) {
             table.append("<tr>");
             for (List<Integer> order : all.stream().limit(Ordering.MOST_PRINTED).toList()) {
                 table.append("<td style=\"padding:0 5px;border-inline:1px solid #bbb\">")
-                        .append(order.contains(step) ? order.indexOf(step) + 1 : "–").append("</td>");
+                        .append(order.contains(step) ? order.indexOf(step) + 1 : "–")
+                        .append("</td>");
             }
             table.append("<td style=\"padding-left:8px\">" + xml(part.offered().get(step)))
                     .append("</td></tr>");

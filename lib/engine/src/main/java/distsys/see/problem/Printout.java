@@ -8,7 +8,7 @@ import distsys.trace.Plural;
 public final class Printout {
 
     private static final String CSS = """
-            @page { margin: 16mm; }
+            @page { margin: 16mm; @bottom-center { content: counter(page); font: 8pt sans-serif; } }
             body { max-width: 46rem; margin: auto; color-scheme: light; font: 10pt/1.35 %s; }
             body { overflow-wrap: anywhere; }
             h1 { margin-bottom: 4px; font-size: 16pt; }
@@ -35,7 +35,8 @@ public final class Printout {
 
     /** To follow a question; empty for 0. */
     public static String points(int count) {
-        return count == 0 ? "" : " <span class=\"points\">(" + Plural.of(count, "point") + ")</span>";
+        return count == 0 ? ""
+                : " <span class=\"points\">(" + Plural.of(count, "point") + ")</span>";
     }
 
     /** Ruled lines to write on. */

@@ -13,15 +13,16 @@ import java.util.List;
 public record ProblemSheet(String title, int minutes, List<Entry> entries) {
 
     private static final String RULES = """
-            <p>You have %d minutes for %d points. Each problem stands alone. A part earns its points if it is wholly right. An answer with
-            three or more items earns half if just one is wrong, extra or missing. There is no such credit for numbering steps, or for
-            ticking every box. Where you are asked for a run or an argument, a verdict without one earns nothing.</p>
+            <p>You have %d minutes for %d points. Each problem stands alone. A part earns its points if it is wholly right. If the right
+            answer is a list of three or more items, you earn half when just one is wrong, extra or missing. Where you choose all that
+            apply, you earn half when just one box is wrong, unless you tick them all. Numbering steps is all or nothing. For a proposed
+            change, a verdict without a run or an argument earns nothing.</p>
             """;
     private static final String MARKING = """
-            <p><b>For markers.</b> If a part builds on an earlier wrong answer, mark its method. A run or an argument in the student's own
-            words earns all points if it is right and complete, even if it is unlike ours; the rubric is for the others, and an item with a
-            gap earns part of its points. A wrong verdict earns nothing. A run that cannot happen, or that keeps the guarantee, earns at
-            most a third.</p>
+            <p><b>For markers.</b> A part that follows correctly from the student's earlier wrong answer earns its points. Possible steps
+            after the end of a right order cost nothing. For a proposed change, a wrong verdict earns nothing. With the right verdict, a
+            run or an argument earns all points if it is right and complete, even if it is unlike ours; the rubric is for the others, and
+            an item with a gap earns part of its points. A run that cannot happen, or that keeps the guarantee, earns at most a third.</p>
             """;
 
     /** @param kind its id, or that of a proposed change. Only the key shows it, where tools/course/teaching/exam.py reads it */
@@ -46,8 +47,9 @@ public record ProblemSheet(String title, int minutes, List<Entry> entries) {
         for (Entry entry : entries) {
             String kind = isKey ? " <code class=\"points\">" + xml(entry.kind()) + "</code>" : "";
             Problem problem = entry.problem();
-            body.append("<section><h2>%d. %s%s%s</h2>%s</section>\n".formatted(++number, xml(entry.title()), Printout.points(entry.points()),
-                    kind, isKey ? PaperProblem.withAnswers(problem, entry.points()) : PaperProblem.toSolve(problem, entry.points())));
+            int points = entry.points();
+            body.append("<section><h2>%d. %s%s%s</h2>%s</section>\n".formatted(++number, xml(entry.title()), Printout.points(points), kind,
+                    isKey ? PaperProblem.withAnswers(problem, points) : PaperProblem.toSolve(problem, points)));
         }
         return body.toString();
     }

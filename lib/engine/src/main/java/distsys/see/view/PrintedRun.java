@@ -2,6 +2,7 @@ package distsys.see.view;
 
 import static distsys.see.text.Markup.xml;
 
+import distsys.model.NodeId;
 import distsys.see.canvas.SvgCanvas;
 import distsys.see.canvas.Tokens;
 import distsys.see.html.Sizes;
@@ -22,6 +23,8 @@ import java.util.stream.Stream;
  */
 public record PrintedRun(List<Line> lines, String ending, String svg) {
 
+    private static final int LAST_STEPS = 2;
+
     /**
      * One step.
      *
@@ -33,7 +36,7 @@ public record PrintedRun(List<Line> lines, String ending, String svg) {
     static PrintedRun of(FailureStory story, int wish, LongPredicate isMarked) {
         List<Line> lines = story.entries.stream()
                 .map(entry -> new Line(entry.time(),
-                        sentence(entry), briefly(entry),
+                        sentence(entry) + overtaken(entry, story), briefly(entry),
                         entry.effects().step.event != null
                                 && isMarked.test(entry.effects().step.event.seq())))
                 .toList();
@@ -49,6 +52,17 @@ public record PrintedRun(List<Line> lines, String ending, String svg) {
     private static String sentence(FailureStory.Entry entry) {
         return (entry.sentence().replace(" in the partition)", " in a partition)") + " "
                 + entry.remark()).strip();
+    }
+
+    /** A run may depend on a message that stays away. The last steps' have had no time to come. */
+    private static String overtaken(FailureStory.Entry entry, FailureStory story) {
+        if (story.entries.indexOf(entry) >= story.entries.size() - LAST_STEPS) return "";
+        List<NodeId> waiting = entry.effects().step.sent.stream().filter(Flight::matters)
+                .filter(flight -> story.run.arrivalOf(flight).end == null
+                        || story.run.arrivalOf(flight).end.index >= story.end)
+                .map(Flight::to).distinct().toList();
+        return waiting.isEmpty() ? ""
+                : " (Still on its way to " + Narrator.names(waiting) + " at the end.)";
     }
 
     /**

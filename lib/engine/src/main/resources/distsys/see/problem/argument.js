@@ -17,7 +17,8 @@ function argumentKey(part, isRight) {
 function argumentForm(problem, counted, buttons, {saved = {}, changed = () => {}} = {}) {
   const [part] = problem.parts, situation = make("div", {class: "pr-situation"});
   const state = {isCounted: saved.isCounted === true, isShown: saved.isShown === true};
-  const tell = isSolved => changed({...state, given: verdict.given(), words: words.value}, isSolved);
+  const tell = isSolved =>
+    changed({...state, given: verdict.given(), words: words.value}, isSolved);
   const verdict = choiceField({form: "one", offered: part.verdicts}, () => tell(false), "verdict");
   const words = make("textarea", {rows: 5, maxlength: LONGEST_ARGUMENT, ...OURS,
     "aria-label": "Your run or argument", placeholder: "Your run or argument, here or on paper"});
@@ -43,7 +44,8 @@ function argumentForm(problem, counted, buttons, {saved = {}, changed = () => {}
   };
   const draw = () => {
     const scores = state.isCounted ? []
-      : [button("I had all of that", () => count(true)), button("I missed some", () => count(false))];
+      : [button("I had all of that", () => count(true)),
+        button("I missed some", () => count(false))];
     for (const label of verdict.elements) label.control.disabled = state.isShown;
     feedback.dataset.tone = !state.isShown ? "open" : isRight() ? "right" : "wrong";
     feedback.replaceChildren(...state.isShown ? argumentKey(part, isRight()) : []);

@@ -9,6 +9,7 @@ import distsys.judge.edits.SourceEdit;
 import distsys.judge.interview.InterviewPapers.Source;
 import distsys.judge.interview.InterviewPapers.Student;
 import distsys.judge.interview.InterviewQuestion.Row;
+import distsys.see.text.Value;
 import distsys.see.view.PrintedRun;
 import java.util.List;
 import java.util.TreeMap;
@@ -40,6 +41,13 @@ class InterviewPapersTest {
                         .filter(row -> !row.sign().isEmpty()).map(row -> row.sign() + row.number())
                         .collect(Collectors.joining(" ")))
                 .sorted().toList());
+    }
+
+    @Test void aContrastNamesThePartThatDiffers() {
+        assertEquals(List.of("It leaves s.vote = n1, not null.", "It leaves s.yes[1] = 0, not 1.",
+                        "It leaves s.log = [a], not [a, b]."),
+                StepContrast.differences("s", Value.of("S(term=1, vote=n1, yes=[1, 0], log=[a])"),
+                        Value.of("S(term=1, vote=null, yes=[1, 1], log=[a, b])")).toList());
     }
 
     @Test void theGateSwitchesBetweenTheChangeAndTheOriginal() throws ReflectiveOperationException {

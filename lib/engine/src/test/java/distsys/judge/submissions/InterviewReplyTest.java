@@ -18,7 +18,8 @@ class InterviewReplyTest {
         assertEquals(1, InterviewProcess.read(WHOLE).source().questions().size());
         for (String forged : List.of("", "null", "{}", "[".repeat(5_000),
                 WHOLE.replace("\"x\"", "null"), WHOLE.replace("[]", "[null]"),
-                WHOLE.replace("\"method\": \"\",", ""), WHOLE.replace("A {}", "A".repeat(1_000_000)))) {
+                WHOLE.replace("\"method\": \"\",", ""),
+                WHOLE.replace("A {}", "A".repeat(1_000_000)))) {
             assertEquals(Source.NONE, InterviewProcess.read(forged).source());
         }
     }
