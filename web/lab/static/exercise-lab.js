@@ -125,14 +125,14 @@ export class LabScreen extends Screen {
     if (this.run.isExpanded) this.run.expand(false);
     this.cell.widget.editor?.setOption('lineWrap', this.panel.content.editorConfig.code.lineWrap);
     this.taskElement.remove();
-    this.panel.content.removeClass(ALONE);
     super.close();
+    this.panel.content.removeClass(ALONE);
   }
 
   /** The text around the class gives our design away, which a learner who works from the paper has asked not to see. */
   update() {
     super.update();
-    this.panel.content.toggleClass(ALONE, this.isOpen && this.isFromThePaper);
+    if (this.isOpen) this.panel.content.toggleClass(ALONE, this.isFromThePaper);
   }
 
   choose(stage) {
@@ -208,7 +208,8 @@ export class LabScreen extends Screen {
       return tracebackOf(widget) || errorsOf(widget);
     }
     if (!failure) throw new Error('Your cell was canceled before it could finish. Check again.');
-    this.complaints = [element('p', { className: 'distsys-note' }, 'Fix the cell with ', notes.linkTo(failure.cell), ' first:'),
+    const fix = this.isFromThePaper ? 'Close the exercise, and fix' : 'Fix';
+    this.complaints = [element('p', { className: 'distsys-note' }, `${fix} the cell with `, notes.linkTo(failure.cell), ' first:'),
       printed(failure.error)];
     throw new Error('Your class needs an earlier cell, which failed.');
   }

@@ -81,8 +81,8 @@ final class Exam {
         for (String id : required) {
             slots.add(Stream.concat(argued.stream(), closed.stream())
                     .filter(slot -> slot.kind().id().equals(id)).findFirst()
-                    .orElseThrow(() -> new IllegalArgumentException("all of " + id + " have been "
-                            + "left out; drop it from --with, or use another folder.")));
+                    .orElseThrow(() -> new IllegalArgumentException("every change in " + id
+                            + " is excluded; drop it from --with, or use another folder.")));
         }
         if (minutes() > minutes) {
             throw new IllegalArgumentException("the problems that you ask for take " + minutes()
@@ -105,7 +105,7 @@ final class Exam {
      * A proof is harder to write than a run, so a paper should ask for about as many of each. This
      * is 0 if the first two versions do; the others repeat their changes.
      */
-    static int imbalance(List<Slot> slots) {
+    private static int imbalance(List<Slot> slots) {
         List<Slot> argued = slots.stream().filter(slot -> slot.kind().isArgued()).toList();
         // With two, a rule that there is one of each would give the second verdict away.
         return IntStream.range(0, 2).map(version -> {

@@ -45,10 +45,17 @@ class ExamTest {
             List<Slot> midterm = new Exam(List.of(1, 2, 3), 75, List.of(), List.of(), seed).slots;
             List<String> asked = midterm.stream().filter(slot -> slot.kind().isArgued())
                     .flatMap(slot -> slot.forms().stream()).map(Variants::idOf).toList();
-            assertEquals(0, Exam.imbalance(midterm), "seed " + seed);
-            assertEquals(0, Exam.imbalance(
-                    new Exam(List.of(1, 2, 3, 4, 5), 120, List.of(), asked, seed).slots));
+            List<Slot> last = new Exam(List.of(1, 2, 3, 4, 5), 120, List.of(), asked, seed).slots;
+            for (int version = 0; version < 2; version++) {
+                assertEquals(2, verdicts(midterm, version), "seed " + seed);
+                assertEquals(2, verdicts(last, version), "seed " + seed);
+            }
         }
+    }
+
+    private static long verdicts(List<Slot> slots, int version) {
+        return slots.stream().filter(slot -> slot.kind().isArgued())
+                .map(slot -> Variants.isSafe(slot.form(version))).distinct().count();
     }
 
     @Test void versionsDifferOnlyInTheirInstances() {

@@ -31,7 +31,7 @@ public final class GfsTrace implements Generator<GfsTrace.Trace> {
         if (!contents.defeatsMistakes() || !counts.defeatsMistakes()) return Optional.empty();
         return Optional.of(new Problem()
                 .tell(GfsAttempt.SETTING + "Each record takes one offset. "
-                        + "The primary writes first, and forwards nothing if its own disk refuses.")
+                        + "The primary writes first, and if its own disk refuses, it forwards nothing and uses no offset.")
                 .show(Figure.steps(trace.attempts().stream().map(GfsAttempt::words).toList()))
                 .ask(contents).ask(counts));
     }

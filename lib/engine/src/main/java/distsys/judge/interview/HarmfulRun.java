@@ -79,8 +79,10 @@ record HarmfulRun<T>(Exercise exercise, Class<?> changed, Consumer<Trial<T>> sce
             else holds = middle;
         }
         Event step = LoneTrial.handlerOf(events.get(breaks), trace);
-        PrintedRun story = shown.explaining(TellingSteps.of(trace, step, isMilestone))
+        PrintedRun told = shown.explaining(TellingSteps.of(trace, step, isMilestone))
                 .printed(Sizes.WIDE, event -> event == step.seq());
+        String clash = violation.detail().lines().findFirst().orElse("");     // a timeline follows
+        var story = new PrintedRun(told.lines(), violation.headline() + " " + clash, told.svg());
         if (story.lines().stream().noneMatch(PrintedRun.Line::isMarked)) return Optional.empty();
         return changedUntil(step.seq() - 1, true).simulations().reversed().stream()
                 .filter(other -> other.has(step.seq()) && other.event(step.seq()).equals(step))
@@ -92,7 +94,13 @@ record HarmfulRun<T>(Exercise exercise, Class<?> changed, Consumer<Trial<T>> sce
 
     private boolean breaksIfChangedUntil(long event) {
         Violation found = changedUntil(event, false).violation();
-        return found != null && found.id().equals(violation.id());
+        return found != null && outline(found).equals(outline(violation));
+    }
+
+    /** The same guarantee may break at another node too, in a run that the key does not show. */
+    private static List<?> outline(Violation one) {
+        return List.of(one.id(), one.headline(),
+                one.marked().stream().map(event -> one.trace().event(event).node()).toList());
     }
 
     private LoneTrial changedUntil(long event, boolean isShown) {

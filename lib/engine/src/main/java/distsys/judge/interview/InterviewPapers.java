@@ -23,7 +23,8 @@ public record InterviewPapers(String lab, Interviewed.Plan<?> plan, List<Student
     private static final String RUBRIC = """
             <p>Each question is worth 4 points. Our run is only one right answer: another may need
             other faults, or break another guarantee, so follow the student's run through the
-            printed code. Naming a guarantee without a run earns nothing.</p>
+            printed code. Naming a guarantee without a run earns nothing, and a run that cannot
+            happen earns only the last point.</p>
             <ul><li>2 points: the run can happen with the changed code. It says which faults strike
             and which messages arrive, in order. Give 1 if it has a gap that you can fill.</li>
             <li>1 point: the run goes on until a guarantee breaks, and the student says what
@@ -31,7 +32,7 @@ public record InterviewPapers(String lab, Interviewed.Plan<?> plan, List<Student
             <li>1 point: the student points to a step at which the change matters, and says what
             the original does there. There may be several, and any of them counts.</li></ul>
             <p>In our runs, a ★ marks the last step at which the original code would have prevented
-            the failure. Routine steps are left out, and the small print says what a step changed. A
+            that failure. Routine steps are left out, and the small print says what a step changed. A
             numbered rule is one of the lesson's.</p>
             """;
     private static final String CSS = """

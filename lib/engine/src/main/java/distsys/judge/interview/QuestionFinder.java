@@ -116,7 +116,8 @@ public final class QuestionFinder<T> {
         HarmfulRun<T> harm = changed == null ? null : simplestHarm(changed, topic);
         if (harm == null) return Optional.empty();
         String headline = harm.violation().headline();
-        boolean isRepeat = questionsOn(topic).anyMatch(one -> one.run().ending().equals(headline));
+        boolean isRepeat = questionsOn(topic)
+                .anyMatch(one -> one.run().ending().startsWith(headline));
         boolean isOwn = !isRepeat && plan.topics().stream().takeWhile(other -> other != topic)
                 .allMatch(earlier -> passes(changed, earlier));
         if (!isOwn || !worksWithoutFaults(changed, MANY_RUNS)) return Optional.empty();

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -29,8 +30,7 @@ final class StepContrast {
     static String of(Event step, Trace original, Trace changed, Set<String> inherited) {
         List<Event> right = effects(step, original), wrong = effects(step, changed);
         var sentences = new ArrayList<String>();
-        String sent = all(Kind.SEND, right), sentInstead = all(Kind.SEND, wrong);
-        if (!sent.equals(sentInstead)) sentences.add(instead("send", sent, sentInstead));
+        output("send", all(Kind.SEND, right), all(Kind.SEND, wrong)).ifPresent(sentences::add);
         if (syncs(right) && !syncs(wrong)) {
             sentences.add("It saves its state, and syncs.");
         } else if (syncsFirst(right) && !syncsFirst(wrong)) {
@@ -46,8 +46,7 @@ final class StepContrast {
         // The student's own field says it better than its copy on the disk, or one of ours.
         List<String> own = fields.stream()
                 .filter(name -> !name.startsWith("disk") && !inherited.contains(name)).toList();
-        String logged = all(Kind.LOG, right), loggedInstead = all(Kind.LOG, wrong);
-        if (!logged.equals(loggedInstead)) sentences.add(instead("log", logged, loggedInstead));
+        output("log", all(Kind.LOG, right), all(Kind.LOG, wrong)).ifPresent(sentences::add);
         (own.isEmpty() && sentences.isEmpty() ? fields : own).stream()
                 .flatMap(field -> differences(field, Value.of(after.get(field)),
                         Value.of(instead.getOrDefault(field, "unset"))))
@@ -55,10 +54,17 @@ final class StepContrast {
         return String.join(" ", sentences);
     }
 
-    private static String instead(String verb, String right, String wrong) {
-        if (right.isEmpty()) return "It does not " + verb + " " + brief(wrong) + ".";
-        return "It " + verb + "s " + brief(right) + (wrong.isEmpty() ? "" : ", not " + brief(wrong))
-                + ".";
+    /** Leaves out what both have. */
+    static Optional<String> output(String verb, List<String> right, List<String> wrong) {
+        String own = without(wrong, right), instead = without(right, wrong);
+        if (own.isEmpty() && instead.isEmpty()) return Optional.empty();
+        if (own.isEmpty()) return Optional.of("It does not " + verb + " " + brief(instead) + ".");
+        return Optional.of("It " + verb + "s "
+                + (instead.isEmpty() ? brief(own) : contrast(own, instead)) + ".");
+    }
+
+    private static String without(List<String> others, List<String> all) {
+        return String.join(" and ", all.stream().filter(one -> !others.contains(one)).toList());
     }
 
     /** Goes into records, maps and arrays of the same shape. */
@@ -67,7 +73,8 @@ final class StepContrast {
         List<String> keys = keys(right);
         if (keys.isEmpty() || !keys.equals(keys(wrong)) || !right.name().equals(wrong.name())
                 || keys.contains("") && !(right.isList() && right.text().endsWith("]"))) {
-            return Stream.of(contrast(name, right.text(), wrong.text()));
+            return Stream.of(
+                    "It leaves " + name + " = " + contrast(right.text(), wrong.text()) + ".");
         }
         return IntStream.range(0, keys.size()).boxed().flatMap(at -> {
             String key = keys.get(at).isEmpty() ? at.toString() : keys.get(at);
@@ -81,13 +88,12 @@ final class StepContrast {
     }
 
     /** Two long values, such as logs, are shown from shortly before their first difference. */
-    private static String contrast(String name, String right, String wrong) {
+    private static String contrast(String right, String wrong) {
         int same = Arrays.mismatch(right.toCharArray(), wrong.toCharArray());
         int from = Math.max(right.length(), wrong.length()) <= LONGEST_VALUE ? 0
                 : right.lastIndexOf(' ', same - CONTEXT) + 1;
         String gap = from == 0 ? "" : "…";
-        return "It leaves " + name + " = " + gap + brief(right.substring(from)) + ", not " + gap
-                + brief(wrong.substring(from)) + ".";
+        return gap + brief(right.substring(from)) + ", not " + gap + brief(wrong.substring(from));
     }
 
     /** The step's event, and all that its node did before the next handler ran anywhere. */
@@ -98,10 +104,10 @@ final class StepContrast {
                 .filter(e -> step.node().equals(e.node())).toList();
     }
 
-    private static String all(Kind kind, List<Event> effects) {
-        return String.join(" and ", effects.stream().filter(e -> e.kind() == kind)
+    private static List<String> all(Kind kind, List<Event> effects) {
+        return effects.stream().filter(e -> e.kind() == kind)
                 .map(e -> kind == Kind.LOG ? "“" + Words.said(e.payload()) + "”" : e.payload())
-                .distinct().toList());
+                .distinct().toList();
     }
 
     private static boolean syncs(List<Event> effects) {

@@ -39,8 +39,16 @@ final class TellingSteps {
                 .limit(MOST_MILESTONES).toList();
         return Stream.of(Stream.of(decisive), milestones.stream(),
                         milestones.stream().flatMap(one -> quorumBehind(one, changes, trace)),
+                        milestones.stream().flatMap(one -> restartAfter(one, trace)),
                         changes.stream().sorted(relevance).limit(MOST_CHANGES))
                 .flatMap(events -> events).map(Event::seq).distinct().toList();
+    }
+
+    /** It shows what a crash has lost. */
+    private static Stream<Event> restartAfter(Event milestone, Trace trace) {
+        if (milestone.kind() != Kind.CRASH) return Stream.empty();
+        return trace.events().stream().filter(e -> e.seq() > milestone.seq()
+                && e.kind() == Kind.RESTART && e.node().equals(milestone.node())).limit(1);
     }
 
     /** Where a message completed a count, such as of votes: the like ones that came just before. */

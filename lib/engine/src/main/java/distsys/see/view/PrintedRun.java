@@ -2,7 +2,6 @@ package distsys.see.view;
 
 import static distsys.see.text.Markup.xml;
 
-import distsys.model.NodeId;
 import distsys.see.canvas.SvgCanvas;
 import distsys.see.canvas.Tokens;
 import distsys.see.html.Sizes;
@@ -57,12 +56,14 @@ public record PrintedRun(List<Line> lines, String ending, String svg) {
     /** A run may depend on a message that stays away. The last steps' have had no time to come. */
     private static String overtaken(FailureStory.Entry entry, FailureStory story) {
         if (story.entries.indexOf(entry) >= story.entries.size() - LAST_STEPS) return "";
-        List<NodeId> waiting = entry.effects().step.sent.stream().filter(Flight::matters)
+        List<Flight> waiting = entry.effects().step.sent.stream().filter(Flight::matters)
                 .filter(flight -> story.run.arrivalOf(flight).end == null
-                        || story.run.arrivalOf(flight).end.index >= story.end)
-                .map(Flight::to).distinct().toList();
-        return waiting.isEmpty() ? ""
-                : " (Still on its way to " + Narrator.names(waiting) + " at the end.)";
+                        || story.run.arrivalOf(flight).end.index >= story.end).toList();
+        List<String> named = Narrator.grouped(waiting, flight -> flight.send.type()).entrySet()
+                .stream().map(copies -> ValueText.cut(copies.getKey()) + " to " + Narrator.names(
+                        copies.getValue().stream().map(Flight::to).distinct().toList())).toList();
+        return named.isEmpty() ? ""
+                : " (Not delivered by the end: " + String.join("; ", named) + ".)";
     }
 
     /**

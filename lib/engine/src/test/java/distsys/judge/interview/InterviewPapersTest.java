@@ -50,6 +50,14 @@ class InterviewPapersTest {
                         Value.of("S(term=1, vote=null, yes=[1, 1], log=[a, b])")).toList());
     }
 
+    @Test void aContrastShowsWhereLongMessagesDiffer() {
+        String start = "Append(entries=[" + "a, ".repeat(99);
+        assertEquals("It sends …a], commit=1), not …a], commit=2).",
+                StepContrast.output("send", List.of("Ping", start + "a], commit=1)"),
+                        List.of("Ping", start + "a], commit=2)")).orElseThrow()
+                        .replace("a, ", ""));
+    }
+
     @Test void theGateSwitchesBetweenTheChangeAndTheOriginal() throws ReflectiveOperationException {
         SourceEdit noGuard = AskableEdits.of(CODE).stream()
                 .filter(edit -> edit.kind() == SourceEdit.Kind.DELETED && edit.line() == 6)
