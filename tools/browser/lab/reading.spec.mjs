@@ -114,9 +114,10 @@ test('a wrap-up keeps answers, moves and a summary, and reports them', async ({ 
     expect(answer.source.join(''))
       .toMatch(/\*\*Claim.\*\* dd \\<b.*\nSecond line\n\n\*My score: 1 of 5/);
   }).toPass();
-  await expect.poll(() => Object.keys(lab.read('progress.json').attempts ?? {})).toHaveLength(2);
+  await expect.poll(() => Object.keys(lab.read('progress.json').attempts ?? {})).toHaveLength(3);
 
   await lab.show(WRAP_UP);
+  await expect(argument).toHaveValue('dd\nb');
   await expect(problem.locator('[type=text]').first()).toHaveValue('98');
   await expect(problem).toContainText(/not solved yet.*Not quite/s);
   await expect(level.locator('.lv-bar')).toContainText('1 move');

@@ -51,22 +51,28 @@ class Printing(CommandTest):
         own = (SOLUTIONS / COMMIT / "feedback/answer.java").read_text(encoding="utf-8")
         self.write("class/cy/MyCommit.java",
                    own.replace("tell(new Prepare());", "Runtime.getRuntime().halt(0);"))
-        said = self.course("interview", "class", "--seed", "83920417").stderr
+        said = self.course("interview", "class", "--seed", "83920419").stderr
         self.assertRegex(said, r"\] ann\n")
         for student in ("<i>bob", "cy"):
             self.assertIn(f"{student}: 3 questions are about our reference answer", said)
         paper = "exams/lab-41-interviews.html"
-        self.assert_only_the_key_tells(paper, "exams/lab-41-key.html", "83920417", "★")
+        self.assert_only_the_key_tells(paper, "exams/lab-41-key.html", "83920419", "★")
         self.assertEqual([self.read(paper).count(f"in {whose} code") for whose in ("your", "our")],
                          [3, 6])
         self.assertNotRegex(self.read(paper), "<i>|// |☐")
+        # Both participants run the changed line, but it matters only at the one that aborts.
+        key = self.read("exams/lab-41-key.html")
+        unsaved = [run for run in key.split("<section>") if "It leaves disk[&quot;prepared" in run]
+        self.assertTrue(unsaved)
+        for run in unsaved:
+            self.assertRegex(run, r"★ [^:]*: (n\d) .*✗ [^.]*\. \1 aborted")
 
     def test_a_raft_of_another_design_gets_a_question_on_each_topic(self):
         (self.folder / "class").mkdir()
         shutil.copy(OTHER_DESIGNS / "replica/batches.jsh", self.folder / "class/ann.java")
         self.assertEqual(self.course("interview", "class", "--seed", "1").stderr, "[1/1] ann\n")
         runs = self.read("exams/lab-46-key.html").split("<section>")[1:]
-        self.assertEqual([run.count("★") for run in runs], [1, 1, 1])
+        self.assertEqual([run.count("<b>★") for run in runs], [1, 1, 1])
         self.assertIn("Two leaders in one term", runs[0])
         self.assertIn("was committed as", runs[1])
         self.assertIn("restarted", runs[2])

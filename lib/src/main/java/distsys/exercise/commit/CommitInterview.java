@@ -34,7 +34,7 @@ final class CommitInterview {
                 + "one, and `tell` sends to all other participants. `patience` sets a timer, which "
                 + "calls `late` unless the node has finished by then.",
                 new TreeMap<>(Map.of("outcomes-differ",
-                        "No node commits while another aborts, or changes its own decision.")),
+                        "No node commits while another aborts, and no node changes its decision.")),
                 trial -> CommitExercise.works(trial, Transaction.of(trial, Weather.CALM)),
                 List.of(2, 3), e -> e.kind() == Kind.LOG || e.kind() == Kind.CRASH,
                 List.of(new Topic<>("atomic commit", 3, Pattern.compile(""), scenarios, runs)));

@@ -155,8 +155,8 @@ final class Claims {
             boolean isLost = told != null && told.heard() != null && told.heard().seq() < c.at().seq()
                     && text(told).equals(before.command());
             String detail = "%s committed %s at %d%s. At %s %s committed %s there.".formatted(before.who(), before.quoted(),
-                    c.index(), isLost ? " and told the client so at " + at(told.heard()) : ", at " + at(before.at()), at(c.at()), c.who(),
-                            c.quoted());
+                    c.index(), isLost ? ", and the client heard so at " + at(told.heard()) : ", at " + at(before.at()), at(c.at()),
+                    c.who(), c.quoted());
             String headline = isLost ? "An acknowledged note is lost." : "Two servers disagree.";
             throw new Stories(run).disagreement(shown("servers-disagree", headline, detail, run, before.at(), c.at()), before, c);
         }

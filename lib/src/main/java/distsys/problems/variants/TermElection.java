@@ -152,8 +152,8 @@ final class TermElection {
                         + "becomes a follower, replaces its vote for itself with a vote for that "
                         + "server, saves this, and sends the vote. Followers and leaders behave as "
                         + "before.",
-                "A server can now vote twice in a term, but only for itself and then for one rival "
-                        + "candidate, since the second vote is saved and a follower never changes its "
+                "A server can now vote twice in a term, but only for itself and then for one "
+                        + "rival, since the second vote is saved and a follower never changes its "
                         + "vote within a term. Only the server itself can count the first vote. It "
                         + "yields as a candidate, so it has not won that term. Afterwards it is a "
                         + "follower, and it can become a candidate again only in a later term, "

@@ -50,8 +50,8 @@ record HarmfulRun<T>(Exercise exercise, Class<?> changed, Consumer<Trial<T>> sce
 
     /**
      * The story, in which the decisive step is marked: if the original method takes over after
-     * that step, the guarantee still breaks, and if it takes over before it, it holds. A line that
-     * merely runs need not matter. Repeats the run O(log n) times for n calls of the method.
+     * that step, this failure still occurs, and if it takes over before it, it does not. A line
+     * that merely runs need not matter. Repeats the run O(log n) times for the method's n calls.
      *
      * @return empty if the original breaks the guarantee too, or no such step is found
      */

@@ -32,8 +32,8 @@ public record InterviewPapers(String lab, Interviewed.Plan<?> plan, List<Student
             <li>1 point: the student points to a step at which the change matters, and says what
             the original does there. There may be several, and any of them counts.</li></ul>
             <p>In our runs, a ★ marks the last step at which the original code would have prevented
-            that failure. Routine steps are left out, and the small print says what a step changed. A
-            numbered rule is one of the lesson's.</p>
+            that failure. Routine steps are left out, and the small print says what a step changed.
+            A numbered rule is one of the lesson's.</p>
             """;
     private static final String CSS = """
             article + article, .listing { break-before: page; }

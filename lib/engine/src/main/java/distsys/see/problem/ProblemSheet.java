@@ -13,16 +13,17 @@ import java.util.List;
 public record ProblemSheet(String title, int minutes, List<Entry> entries) {
 
     private static final String RULES = """
-            <p>You have %d minutes for %d points. Each problem stands alone. A part earns its points if it is wholly right. If the right
-            answer is a list of three or more items, you earn half when just one is wrong, extra or missing. Where you choose all that
-            apply, you earn half when just one box is wrong, unless you tick all, none or “None of them”. Numbering steps is all or
+            <p>You have %d minutes for %d points. Each problem stands alone. A part earns its points if it is wholly right. Where you write
+            a list, and the right one has three or more items, you earn half if just one is wrong, extra or missing. Where you choose all
+            that apply, you earn half if just one box is wrong, unless you tick all, none or “None of them”. Numbering steps is all or
             nothing. For a proposed change, a verdict without a run or an argument earns nothing.</p>
             """;
     private static final String MARKING = """
             <p><b>For markers.</b> A part that follows correctly from the student's earlier wrong answer earns its points. Possible steps
             after the end of a right order cost nothing. For a proposed change, a wrong verdict earns nothing. With the right verdict, a
-            run or an argument earns all points if it is right and complete, even if it is unlike ours; the rubric is for the others, and
-            an item with a gap earns 1 point. A run that cannot happen, or that keeps the guarantee, earns 1 point in all.</p>
+            run or an argument earns all points if it is right and complete, even if it is unlike ours. Mark an unfinished one by the
+            rubric, where an item with a gap earns 1 point. A run that cannot happen, or that could not go on to break the guarantee, earns
+            1 point in all.</p>
             """;
 
     /** @param kind its id, or that of a proposed change. Only the key shows it, where tools/course/teaching/exam.py reads it */
