@@ -58,7 +58,7 @@ final class RaftInterview {
     private static void withoutFaults(Trial<Node<?>> trial) {
         Play play = Play.calm(trial);
         int leader = play.leader();
-        if (leader < 0) throw Violation.broken("No server leads.", "");
+        if (leader < 0) throw Violation.broken("no-leader", "No server leads.", "");
         for (int note = 0; note < 3; note++) play.ask(leader);
         // A rival may have replaced the first leader by now.
         play.pass(100);
