@@ -20,10 +20,10 @@ public record ProblemSheet(String title, int minutes, List<Entry> entries) {
             """;
     private static final String MARKING = """
             <p><b>For markers.</b> A part that follows correctly from the student's earlier wrong answer earns its points. Possible steps
-            after the end of a right order cost nothing. For a proposed change, a wrong verdict earns nothing. With the right verdict, a
-            run or an argument earns all points if it is right and complete, even if it is unlike ours. Mark an unfinished one by the
-            rubric, where an item with a gap earns 1 point. A run that cannot happen, or that could not go on to break the guarantee, earns
-            1 point in all.</p>
+            after the end of a right order cost nothing. For a proposed change, a wrong verdict earns nothing, and so does a verdict alone.
+            With the right verdict, use the first of these rules that applies. A run or an argument that is right and complete earns all
+            points, even if it is unlike ours. A run, finished or not, earns 1 point in all if it cannot happen or could not go on to break
+            the guarantee. Mark any other run or argument by the rubric, where an item with a gap or a flaw earns 1 point.</p>
             """;
 
     /** @param kind its id, or that of a proposed change. Only the key shows it, where tools/course/teaching/exam.py reads it */
