@@ -21,9 +21,10 @@ public record ProblemSheet(String title, int minutes, List<Entry> entries) {
     private static final String MARKING = """
             <p><b>For markers.</b> A part that follows correctly from the student's earlier wrong answer earns its points. Possible steps
             after the end of a right order cost nothing. For a proposed change, a wrong verdict earns nothing, and so does a verdict alone.
-            With the right verdict, use the first of these rules that applies. A run or an argument that is right and complete earns all
-            points, even if it is unlike ours. A run, finished or not, earns 1 point in all if it cannot happen or could not go on to break
-            the guarantee. Mark any other run or argument by the rubric, where an item with a gap or a flaw earns 1 point.</p>
+            With the right verdict, stated or clearly implied, use the first of these rules that applies. A run or an argument that is
+            right and complete earns all points, even if it is unlike ours. A run, finished or not, earns 1 point in all if it cannot
+            happen or could not go on to break the guarantee. Mark any other run or argument by the rubric, where an item with a gap or a
+            flaw earns 1 point, and a missing item earns nothing.</p>
             """;
 
     /** @param kind its id, or that of a proposed change. Only the key shows it, where tools/course/teaching/exam.py reads it */
