@@ -49,7 +49,7 @@ class RulesOfPlaceTest {
     private static final DescribedPredicate<JavaClass> VOCABULARY = JavaClass.Predicates.belongToAnyOf(
             Asker.class, Envelope.class, Label.class, Monitor.class, Network.class, Refused.class, Scope.class, Step.class, Used.class);
 
-    /** Each package sees only what stands left of it, judge and see not each other; algo sees model and trace. */
+    /** Each package sees only what stands left of it, judge and see not each other; algo sees model, trace and run.manual. */
     private static final List<List<String>> MAY_NOT_SEE = List.of(
             List.of("distsys.model..", "distsys.trace..", "distsys.run..", "distsys.judge..", "distsys.see..", "distsys.desk..", "distsys", "distsys.kernel..", "distsys.workbench..", "distsys.algo..", "distsys.exercise..", "distsys.stores..", "distsys.room.."),
             List.of("distsys.trace..", "distsys.run..", "distsys.judge..", "distsys.see..", "distsys.desk..", "distsys", "distsys.kernel..", "distsys.workbench..", "distsys.algo..", "distsys.exercise..", "distsys.stores..", "distsys.room.."),
@@ -82,8 +82,10 @@ class RulesOfPlaceTest {
     @TestFactory @Tag("slow")
     List<DynamicTest> aPackageSeesOnlyWhatStandsLeftOfIt() {
         return MAY_NOT_SEE.stream().map(row -> DynamicTest.dynamicTest(row.getFirst() + " sees none of " + row.subList(1, row.size()), () -> {
-            ArchRule rule = noClasses().that().resideInAPackage(row.getFirst()).should().dependOnClassesThat()
-                    .resideInAnyPackage(row.subList(1, row.size()).toArray(String[]::new)).allowEmptyShould(true);
+            String[] allowed = row.getFirst().equals("distsys.algo..") ? new String[] {"distsys.run.manual"} : new String[0];
+            ArchRule rule = noClasses().that().resideInAPackage(row.getFirst()).should().dependOnClassesThat(
+                    JavaClass.Predicates.resideInAnyPackage(row.subList(1, row.size()).toArray(String[]::new))
+                            .and(JavaClass.Predicates.resideOutsideOfPackages(allowed))).allowEmptyShould(true);
             rule.check(library());
         })).toList();
     }

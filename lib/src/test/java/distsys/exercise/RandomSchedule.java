@@ -1,18 +1,13 @@
 package distsys.exercise;
 
-import distsys.model.Context;
-import distsys.model.Disk;
-import distsys.model.Draws;
-import distsys.model.Interval;
 import distsys.model.Keyed;
-import distsys.model.Lifecycle;
 import distsys.model.Node;
 import distsys.model.NodeId;
-import distsys.model.Signed;
 import distsys.model.Steps;
 import distsys.run.Thrown;
+import distsys.run.manual.ManualNode;
+import distsys.run.manual.NodeEffect;
 import distsys.run.world.CrashedInside;
-import distsys.run.world.NodeDisk;
 import java.lang.reflect.Constructor;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -23,6 +18,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -149,7 +145,7 @@ public abstract class RandomSchedule {
 
     /** The node's latest instance. */
     protected final Node<?> node(NodeId id) {
-        return hosts.get(id.index()).node;
+        return hosts.get(id.index()).manual.node();
     }
 
     /** In nanoseconds. */
@@ -185,7 +181,7 @@ public abstract class RandomSchedule {
         }
         if (draws.chance(split)) splitAgain();
         if (draws.chance(crash)) draws.pick(hosts).crash();
-        for (Host host : hosts) if (!host.isUp && draws.chance(restart)) host.start();
+        for (Host host : hosts) if (!host.manual.isUp() && draws.chance(restart)) host.start();
         if (!prompt.isEmpty()) return;
         if (!held.isEmpty() && draws.chance(inFlight.isEmpty() ? release + overtaking : release)) releaseSome();
         if (inFlight.isEmpty() || !timers.isEmpty() && draws.chance(haste)) {
@@ -194,7 +190,7 @@ public abstract class RandomSchedule {
         }
         Message message = inFlight.remove(draws.nextInt(inFlight.size()));
         if (draws.chance(duplication)) (draws.chance(0.5) ? held : inFlight).add(message);
-        if (hosts.get(message.to().index()).isUp) deliver(message);
+        if (hosts.get(message.to().index()).manual.isUp()) deliver(message);
         else if (!draws.chance(loss)) held.add(message);
     }
 
@@ -239,35 +235,27 @@ public abstract class RandomSchedule {
 
     private void deliver(Message message) {
         Host host = hosts.get(message.to().index());
-        if (!host.isUp) return;
+        if (!host.manual.isUp()) return;
         received(message);
-        host.handle(() -> Lifecycle.receive(host.node, message.from(), message.body()));
+        host.handle(() -> host.manual.deliver(message.from(), message.body()));
     }
 
     private double oneOf(double... rates) {
         return rates[draws.nextInt(rates.length)];
     }
 
-    private final class Host implements Context {
+    private final class Host {
         private final NodeId id;
-        private final Supplier<Node<?>> program;
-        private final NodeDisk disk = new NodeDisk(ids, this::mayCrash, () -> { });
-        private final List<NodeId> peers;
-        private Node<?> node;
-        private boolean isUp, isMortal, hasHadEffect;
+        private final ManualNode<Node<?>> manual;
+        private boolean isMortal, hasHadEffect;
 
         Host(NodeId id, Supplier<Node<?>> program) {
             this.id = id;
-            this.program = program;
-            peers = ids.stream().filter(other -> !other.equals(id)).toList();
+            manual = new ManualNode<>(id, ids, program, this::before).drawingFrom(draws).withClock(() -> Duration.ofNanos(now));
         }
 
         void start() {
-            isUp = true;
-            handle(() -> {
-                node = Lifecycle.create(this, program);
-                Lifecycle.start(node);
-            });
+            handle(manual::start);
         }
 
         void handle(Runnable handler) {
@@ -275,7 +263,7 @@ public abstract class RandomSchedule {
             try {
                 handler.run();
             } catch (CrashedInside _) {
-                disk.crashInside(0);
+                manual.disk().crashInside(0);
                 crash();
             } catch (RuntimeException | Steps.StepsExhausted | StackOverflowError thrown) {
                 if (isAnswer(id)) throw new AnswerThrew(thrown);
@@ -285,10 +273,10 @@ public abstract class RandomSchedule {
 
         void crash() {
             if (!isMortal) return;
-            isUp = false;
             timers.removeIf(timer -> timer.host() == this);
             prompt.removeIf(message -> message.to().equals(id));
-            disk.crash(draws.nextLong());
+            manual.disk().crash(draws.nextLong());
+            manual.crash(Set.of());
         }
 
         private void mayCrash() {
@@ -296,7 +284,20 @@ public abstract class RandomSchedule {
             hasHadEffect = true;
         }
 
-        @Override public void send(NodeId to, Object body) {
+        private void before(NodeEffect effect) {
+            switch (effect) {
+                case NodeEffect.Send(NodeId to, Object body) -> send(to, body);
+                case NodeEffect.SetTimer(Duration delay, Object body) -> {
+                    cancel(body);
+                    timers.add(new Timer(now + delay.toNanos(), this, body));
+                }
+                case NodeEffect.CancelTimer(Object body) -> cancel(body);
+                case NodeEffect.LogLine(String text) -> onBehalfOfHandler(() -> logged(id, text));
+                case NodeEffect.Sync() -> mayCrash();
+            }
+        }
+
+        private void send(NodeId to, Object body) {
             mayCrash();
             var message = new Message(id, ids.get(to.index()), Objects.requireNonNull(body));
             onBehalfOfHandler(() -> route(message));
@@ -309,53 +310,8 @@ public abstract class RandomSchedule {
             else if (!draws.chance(loss)) held.add(message);
         }
 
-        @Override public void after(Duration delay, Object body) {
-            cancel(body);
-            timers.add(new Timer(now + delay.toNanos(), this, body));
-        }
-
-        @Override public void cancel(Object body) {
+        private void cancel(Object body) {
             timers.removeIf(timer -> timer.host() == this && timer.body().equals(body));
-        }
-
-        @Override public void log(String text) {
-            onBehalfOfHandler(() -> logged(id, text));
-        }
-
-        @Override public NodeId id() {
-            return id;
-        }
-
-        @Override public List<NodeId> members() {
-            return ids;
-        }
-
-        @Override public List<NodeId> peers() {
-            return peers;
-        }
-
-        @Override public Duration now() {
-            return Duration.ofNanos(now);
-        }
-
-        @Override public Draws random() {
-            return draws;
-        }
-
-        @Override public Disk disk() {
-            return disk;
-        }
-
-        @Override public Interval trueTime() {
-            throw new AssertionError("trueTime() is not supported");
-        }
-
-        @Override public <T> Signed<T> sign(T content) {
-            throw new AssertionError("sign(…) is not supported");
-        }
-
-        @Override public boolean genuine(Signed<?> signed) {
-            throw new AssertionError("genuine(…) is not supported");
         }
     }
 }

@@ -1,22 +1,20 @@
 package distsys.exercise.clock;
 
-import distsys.model.Context;
-import distsys.model.Disk;
-import distsys.model.Draws;
-import distsys.model.Interval;
-import distsys.model.Lifecycle;
 import distsys.model.Node;
 import distsys.model.NodeId;
-import distsys.model.Signed;
+import distsys.run.manual.ManualNode;
+import distsys.run.manual.NodeEffect;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
  * A node under test, for the explorer, whatever its fields are and wherever its code runs: all that is known of it is what it has
  * heard and what it has written. For each event a fresh one is made, hears everything again in silence, and then the event. Its draws
- * are always the least, for timers fire at any moment anyway; its clock stands still, and it has no disk.
+ * are always the least, for timers fire at any moment anyway; its clock stays at zero, and its disk starts empty.
  */
 final class Replayed extends Node<Object> {
 
@@ -37,79 +35,35 @@ final class Replayed extends Node<Object> {
     }
 
     @Override protected void start() {
-        var stage = new Silence();
-        Node<?> node = Lifecycle.create(stage, make);
-        stage.speaks = true;
-        Lifecycle.start(node);
+        fresh(this::passOn).start();
     }
 
     @Override protected void receive(NodeId from, Object msg) {
-        var stage = new Silence();
-        Node<?> node = Lifecycle.create(stage, make);
-        Lifecycle.start(node);
-        for (Heard h : heard) Lifecycle.receive(node, h.from(), h.msg());
-        stage.speaks = true;
-        Lifecycle.receive(node, from, msg);
+        var isCaughtUp = new AtomicBoolean();
+        ManualNode<?> node = fresh(effect -> {
+            if (isCaughtUp.get()) passOn(effect);
+        });
+        node.start();
+        for (Heard h : heard) node.deliver(h.from(), h.msg());
+        isCaughtUp.set(true);
+        node.deliver(from, msg);
         heard.add(new Heard(from, msg));
     }
 
-    /** What the node under test sees. It passes on what the node does once it speaks. */
-    private final class Silence implements Context {
+    private ManualNode<?> fresh(Consumer<NodeEffect> effects) {
+        return new ManualNode<>(id(), members(), make, effects).drawingFrom(() -> 0);
+    }
 
-        private boolean speaks;
-
-        @Override public NodeId id() {
-            return Replayed.this.id();
-        }
-
-        @Override public List<NodeId> members() {
-            return Replayed.this.members();
-        }
-
-        @Override public List<NodeId> peers() {
-            return Replayed.this.peers();
-        }
-
-        @Override public Duration now() {
-            return Duration.ZERO;
-        }
-
-        @Override public Draws random() {
-            return () -> 0;
-        }
-
-        @Override public Disk disk() {
-            throw new IllegalStateException("there is no disk here");
-        }
-
-        @Override public void send(NodeId to, Object msg) {
-            if (speaks) Replayed.this.send(to, msg);
-        }
-
-        @Override public void after(Duration delay, Object msg) {
-            if (speaks) Replayed.this.after(delay, msg);
-        }
-
-        @Override public void cancel(Object msg) {
-            if (speaks) Replayed.this.cancel(msg);
-        }
-
-        @Override public void log(String text) {
-            if (!speaks) return;
-            lines.add(text);
-            Replayed.this.log(text);
-        }
-
-        @Override public Interval trueTime() {
-            throw new IllegalStateException("there is no true time here");
-        }
-
-        @Override public <T> Signed<T> sign(T content) {
-            throw new IllegalStateException("nothing can be signed here");
-        }
-
-        @Override public boolean genuine(Signed<?> signed) {
-            return false;
+    private void passOn(NodeEffect effect) {
+        switch (effect) {
+            case NodeEffect.Send(NodeId to, Object message) -> send(to, message);
+            case NodeEffect.SetTimer(Duration delay, Object timer) -> after(delay, timer);
+            case NodeEffect.CancelTimer(Object timer) -> cancel(timer);
+            case NodeEffect.LogLine(String text) -> {
+                lines.add(text);
+                log(text);
+            }
+            case NodeEffect.Sync() -> { }
         }
     }
 }
