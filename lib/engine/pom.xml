@@ -53,9 +53,8 @@
     <finalName>distsys-engine</finalName>
     <resources>
       <resource><directory>src/main/resources</directory></resource>
-      <!-- What Shift-Tab shows in a notebook is read from the sources and from the page with the examples. -->
+      <!-- What Shift-Tab shows in a notebook is read from the sources. -->
       <resource><directory>src/main/java</directory><targetPath>META-INF/sources</targetPath></resource>
-      <resource><directory>../../docs</directory><includes><include>cluster.md</include></includes><targetPath>META-INF/docs</targetPath></resource>
     </resources>
     <plugins>
       <plugin>

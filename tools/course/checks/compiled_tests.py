@@ -17,7 +17,6 @@ from ..install import jdk, library, maven
 
 JARS = STATE / "tests-class-path"  # what the library and its tests depend on
 SOURCES = STATE / "tests-sources.json"  # what the tests were compiled from: a digest by file
-MANUAL = ROOT / "docs" / "cluster.md"  # lib/engine/pom.xml packs it with the library
 JAVAC_OPTIONS = ("-g", "-parameters", "-proc:none", "-XDstringConcat=inline")  # as in pom.xml
 QUICK_JVM = ("-J-XX:+UseSerialGC", f"-J{jdk.SHORT_LIVED}")
 MOST_CHANGED = 150  # files; with more than these, one build by Maven is quicker than compiling them before each run
@@ -26,7 +25,7 @@ MOST_CHANGED = 150  # files; with more than these, one build by Maven is quicker
 def source_digests() -> dict[str, str]:
     """Resources are missing here because tests read them where they are: see class_path."""
     java = (file for module in MODULES for file in module.glob("src/*/java/**/*.java"))
-    files = [*java, MANUAL, ROOT / "pom.xml", ENGINE / "pom.xml", LIBRARY / "pom.xml", WILD / "pom.xml"]
+    files = [*java, ROOT / "pom.xml", ENGINE / "pom.xml", LIBRARY / "pom.xml", WILD / "pom.xml"]
     return {file.relative_to(ROOT).as_posix(): digest(file) for file in sorted(files)}
 
 

@@ -50,8 +50,16 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * A cluster and the world it runs in, as a value: every method gives a new cluster and leaves this one as it was, so a cell can keep
- * one and vary it. Without settings the network is calm (1–10 ms, nothing lost) and all clocks agree.
+ * A cluster and the world it runs in, as a value: every method gives a new cluster and leaves this one as it was, so a cell can keep one
+ * and vary it. Without settings the network is calm (1–10 ms, nothing lost) and all clocks agree.
+ *
+ * <p>Add all servers first, then the clients, then faults and claims. {@link #randomFaults} skips the servers that are added after it or
+ * after the first client, and a note names them. {@link #always}, and a fault that chooses its node by role, skip the nodes added after
+ * them; a note names the servers among these that have the same class as an earlier node. {@link #probe}, {@link #until(Predicate)} and
+ * {@link #machine(Machine)} skip later nodes without a note. A note appears once per cell, or in a test once per JVM on {@code System.err},
+ * and does not fail {@code orThrow()}.
+ *
+ * <p>In the examples, {@code Chatter} and {@code Server} are node classes, and {@code run} is a {@link Run}.
  *
  * @param <N> the class of its nodes
  */
@@ -88,7 +96,10 @@ public final class Cluster<N extends Node<?>> {
         return new Cluster<>(List.copyOf(factories), names, Settings.DEFAULT, Supervision.none(), DeferredFaults.NONE, List.of(), true);       // there may be scripts among them
     }
 
-    /** Adds {@code n} more nodes, which may be of another class. They come after those already there. */
+    /**
+     * Adds {@code n} more nodes, which may be of another class. They come after those already there. Example: {@code cluster(3,
+     * Chatter::new).with(2, Server::new)}
+     */
     public Cluster<Node<?>> with(int n, Supplier<? extends Node<?>> factory) {
         var all = new ArrayList<Supplier<? extends Node<?>>>(factories);
         // Nodes are one group if one object makes them: see Context.group. Who is added by a call of its own is another group.
@@ -98,7 +109,12 @@ public final class Cluster<N extends Node<?>> {
         return new Cluster<>(all, names, settings, wanted.among(factories.size()), drawn, reaches, scripted);
     }
 
-    /** Adds a client that runs {@code program}: sequential code whose calls take the run's time. It comes after the nodes already there. */
+    /**
+     * Adds a client that runs {@code program}: sequential code whose calls take the run's time. It comes after the nodes already there.
+     * {@code call} returns the node's next message, which may be a late reply to an earlier call. Use {@code ask}, which numbers its
+     * requests, whenever calls can time out or messages can arrive twice. Example: {@code cluster(3, Chatter::new).client("c", c ->
+     * c.call(c.node(0), "hello", ms(500)))}
+     */
     public Cluster<Node<?>> client(String name, Consumer<? super Client> program) {
         var all = new ArrayList<String>();
         for (NodeId id : ids()) all.add(id.name());
@@ -107,12 +123,18 @@ public final class Cluster<N extends Node<?>> {
         return new Cluster<>(grown.factories, List.of(), settings, grown.wanted, drawn, reaches, true).names(all.toArray(String[]::new));
     }
 
-    /** As {@link #with}, for nodes that act as clients: they reach both sides of a {@link #split}, and random faults spare them. */
+    /**
+     * As {@link #with}, for nodes that act as clients: they reach both sides of a {@link #split}, and random faults spare them. Example:
+     * {@code cluster(3, Chatter::new).withClients(2, Server::new)}
+     */
     public Cluster<Node<?>> withClients(int n, Supplier<? extends Node<?>> factory) {
         return with(n, new Clients(factory));
     }
 
-    /** Names the nodes, from the first on; the others keep their names: a client the one it was given, nodes {@code n3}, {@code n4}, … */
+    /**
+     * Names the nodes, from the first on; the others keep their names: a client the one it was given, nodes {@code n3}, {@code n4}, …
+     * Example: {@code cluster(3, Chatter::new).names("A", "B", "C")}
+     */
     public Cluster<N> names(String... names) {
         if (names.length > factories.size()) {
             throw new IllegalArgumentException(Plural.of(names.length, "name") + " for " + Plural.of(factories.size(), "node"));
@@ -128,44 +150,56 @@ public final class Cluster<N extends Node<?>> {
         return new Cluster<>(factories, all, settings, wanted, drawn, reaches, scripted);
     }
 
-    /** Of every draw in the run: equal seeds, equal runs. If not set, what {@code %seed} says, or 1. */
+    /**
+     * Sets the seed of every random draw: the same seed gives the same run. The default is what {@code %seed} says, or 1. Example:
+     * {@code cluster(3, Chatter::new).seed(7)}
+     */
     public Cluster<N> seed(long seed) {
         return set(settings.withSeed(seed));
     }
 
-    /** One-way delay of a message. */
+    /**
+     * One-way delay of a message. Other distributions are {@code constant(ms(5))} and {@code exponential(ms(1), ms(10))}. Example:
+     * {@code cluster(3, Chatter::new).latency(uniform(ms(1), ms(40)))}
+     */
     public Cluster<N> latency(Distribution latency) {
         return set(settings.withLatency(latency));
     }
 
-    /** Probability that a message is lost. */
+    /** Probability that a message is lost. Example: {@code cluster(3, Chatter::new).loss(0.1)} */
     public Cluster<N> loss(double p) {
         return set(settings.withLoss(p));
     }
 
-    /** Probability that a message arrives twice. */
+    /** Probability that a message arrives twice. Example: {@code cluster(3, Chatter::new).duplication(0.1)} */
     public Cluster<N> duplication(double p) {
         return set(settings.withDuplication(p));
     }
 
-    /** Messages of one link arrive in the order they were sent. */
+    /** Messages of one link arrive in the order they were sent. Example: {@code cluster(3, Chatter::new).fifo()} */
     public Cluster<N> fifo() {
         return set(settings.withFifo(true));
     }
 
-    /** Bytes a second that a link carries; a message is as long as its canonical text. Without it, any amount at once. */
+    /**
+     * Bytes per second that a link carries; a message is as long as its canonical text. By default there is no limit. Example:
+     * {@code cluster(3, Chatter::new).bandwidth(1_000_000)}
+     */
     public Cluster<N> bandwidth(double bytesPerSecond) {
         return set(settings.withBandwidth(bytesPerSecond));
     }
 
-    /** What the nodes made so far run on, as far as that was not said: {@code cluster(16, Chunkserver::new).machine(Machine.PLAIN.withCard(12.5e6))}. */
+    /**
+     * Gives the nodes added so far machines of limited capacity, unless they already have one. For disks, use
+     * {@code Machine.PLAIN.withDisks(2, ms(5), 80e6)}. Example: {@code cluster(3, Chatter::new).machine(Machine.cores(4).withCard(12.5e6))}
+     */
     public Cluster<N> machine(Machine machine) {
         var all = new ArrayList<>(settings.machines());
         while (all.size() < factories.size()) all.add(machine);
         return set(settings.withMachines(all));
     }
 
-    /** What this node runs on. */
+    /** What this node runs on. Example: {@code cluster(3, Chatter::new).machine(2, Machine.PLAIN)} */
     public Cluster<N> machine(int node, Machine machine) {
         if (node < 0 || node >= factories.size()) throw new IllegalArgumentException("there is no node " + node + "; there are " + factories.size());
         var all = new ArrayList<>(settings.machines());
@@ -174,20 +208,27 @@ public final class Cluster<N extends Node<?>> {
         return set(settings.withMachines(all));
     }
 
-    /** All that passes between these nodes and the others shares one link that carries so many bytes a second each way. */
+    /**
+     * All messages between these nodes and the others share one link, which carries this many bytes per second each way. Example:
+     * {@code cluster(3, Chatter::new).uplink(125e6, 0, 1)}
+     */
     public Cluster<N> uplink(double bytesPerSecond, int... side) {
         var all = new ArrayList<>(settings.uplinks());
         all.add(new Uplink(Arrays.stream(side).boxed().toList(), bytesPerSecond));
         return set(settings.withUplinks(all));
     }
 
-    /** These nodes are far away: between them and the others each message takes so much longer, each way. */
+    /**
+     * These nodes are far away: messages between them and the others take this much longer each way. Example: {@code cluster(3,
+     * Chatter::new).distance(ms(40), 0, 1)}
+     */
     public Cluster<N> distance(Duration oneWay, int... side) {
         return distance(new Distance(Arrays.stream(side).boxed().toList(), List.of(), oneWay));
     }
 
     /**
-     * Nodes in several regions.
+     * Nodes in several regions. Example: {@code cluster(3, Chatter::new).distances(new java.time.Duration[][] {{ms(0), ms(35)}, {ms(35),
+     * ms(0)}}, 0, 0, 1)}
      *
      * @param oneWay how much longer a message takes from one region to another, each way; what stands above the diagonal counts
      * @param region of each node, by index, its region's number
@@ -226,24 +267,30 @@ public final class Cluster<N extends Node<?>> {
         return set(settings.withDistances(all));
     }
 
-    /** No two clocks start further apart than {@code most}. */
+    /** No two clocks start further apart than {@code most}. Example: {@code cluster(3, Chatter::new).skew(ms(20))} */
     public Cluster<N> skew(Duration most) {
         return set(settings.withSkew(most));
     }
 
-    /** Each clock runs faster or slower than true time by at most this share: {@code 1e-4} is 100 µs a second, 8.6 s a day. */
+    /**
+     * Each clock runs faster or slower than true time by at most this share: {@code 1e-4} is 100 µs a second, 8.6 s a day. Example:
+     * {@code cluster(3, Chatter::new).drift(1e-4)}
+     */
     public Cluster<N> drift(double most) {
         return set(settings.withDrift(most));
     }
 
-    /** From {@code at} until {@code until} nothing passes between the nodes with these indices and the others. */
+    /**
+     * From {@code at} until {@code until} nothing passes between the nodes with these indices and the others. Example: {@code cluster(3,
+     * Chatter::new).partition(seconds(1), seconds(2), 0, 1)}
+     */
     public Cluster<N> partition(Duration at, Duration until, int... side) {
         return fault(new Fault.Partition(at, until, Arrays.stream(side).boxed().toList()));
     }
 
     /**
-     * Cuts off whichever node then plays this part: {@code partition(n -> n.role() == Role.LEADER, ms(400), ms(900))}. Of several, the
-     * first is taken; if there is none, nothing happens.
+     * Isolates the first node that has this role at {@code at}. Only the nodes added so far are asked; if none has the role, nothing
+     * happens. Example: {@code cluster(3, Chatter::new).partition(n -> n.leads, ms(400), ms(900))}
      */
     public Cluster<N> partition(Predicate<? super N> who, Duration at, Duration until) {
         return aimed("partition(n -> …, …)", at, (Elsewhere.Sent<List<N>, Fault>) nodes -> IntStream.range(0, nodes.size())
@@ -252,8 +299,11 @@ public final class Cluster<N extends Node<?>> {
     }
 
     /**
-     * From {@code at} until {@code until} nothing passes between these servers and the other servers, while clients reach both sides.
-     * Every node is a server, even if it is added later, unless it comes from {@link #client} or {@link #withClients}.
+     * From {@code at} until {@code until} nothing passes between these servers and the other servers, while clients reach both sides. Every
+     * node is a server, even if it is added later, unless it comes from {@link #client} or {@link #withClients}. Example: {@code cluster(3,
+     * Chatter::new).split(seconds(1), seconds(2), 0, 1)}
+     *
+     * <p>In {@link Run#faults()} and in saved plans, a split is a {@link Fault.Cut}.
      *
      * @throws IllegalArgumentException when the cluster runs, unless {@code side} is some, but not all, of the servers
      */
@@ -263,8 +313,8 @@ public final class Cluster<N extends Node<?>> {
     }
 
     /**
-     * Splits off the first server that has this role at {@code at}, while clients still reach it: {@code split(n -> n.leads, ms(400),
-     * ms(900))}. Only the servers added so far are asked; if none has the role, nothing happens.
+     * Splits off the first server that has this role at {@code at}, while clients still reach it. Only the servers added so far are asked;
+     * if none has the role, nothing happens. Example: {@code cluster(3, Chatter::new).split(n -> n.leads, ms(400), ms(900))}
      */
     @SuppressWarnings("unchecked")
     public Cluster<N> split(Predicate<? super N> who, Duration at, Duration until) {
@@ -273,8 +323,9 @@ public final class Cluster<N extends Node<?>> {
     }
 
     /**
-     * For each seed, one to three random {@linkplain #split splits}, one after another. Together they last at least half of the time
-     * until {@code end}, so choose an end of ten election timeouts or more. All have healed by then.
+     * For each seed, one to three random {@linkplain #split splits}, each after a calm period. Together they last at least half of the time
+     * until {@code end}, so choose an end of ten election timeouts or more. All have healed by then. Example: {@code cluster(3,
+     * Chatter::new).randomSplits(seconds(2))}
      *
      * @throws IllegalArgumentException when the cluster runs, if it has only one server or {@code end} is less than 10 ms
      */
@@ -283,26 +334,29 @@ public final class Cluster<N extends Node<?>> {
     }
 
     /**
-     * Turns the partitions planned so far into {@linkplain #split splits}: {@code randomFaults(seconds(20)).withSplits()}. A partition
-     * that names a client or a role stays as it is.
+     * Turns the partitions planned so far into {@linkplain #split splits}; use this when you check a history. A partition that names a
+     * client or a role stays as it is. Example: {@code cluster(3, Chatter::new).randomFaults(seconds(2)).withSplits()}
      */
     public Cluster<N> withSplits() {
         DeferredFaults.Plan before = wholePlan();
         return replanned((seed, splits) -> splits.replacingPartitions(before.draw(seed, splits)));
     }
 
-    /** The node crashes and does not come back. */
+    /** The node crashes and does not come back. Example: {@code cluster(3, Chatter::new).crash(0, ms(400))} */
     public Cluster<N> crash(int node, Duration at) {
         return fault(new Fault.Crash(at, null, node));
     }
 
-    /** The node crashes and starts again: a new instance, the old disk. */
+    /**
+     * The node crashes and starts again: a new instance, the old disk. Example: {@code cluster(3, Chatter::new).crash(0, ms(400), ms(900))}
+     */
     public Cluster<N> crash(int node, Duration at, Duration restart) {
         return fault(new Fault.Crash(at, restart, node));
     }
 
     /**
      * The node crashes inside a handler: from {@code at} on it completes this many sends and syncs, and crashes instead of the next one.
+     * Example: {@code cluster(3, Chatter::new).crash(0, ms(400), ms(900), 2)}
      *
      * @param restart when it starts again; if it has not come that far by then, it does not crash. Null: never
      */
@@ -311,14 +365,17 @@ public final class Cluster<N extends Node<?>> {
     }
 
     /**
-     * Whoever then plays this part crashes and does not come back: {@code crash(n -> n.role() == Role.LEADER, ms(400))}. Of several the first; if there is
-     * nobody, nothing happens.
+     * The first node that has this role at {@code at} crashes, and does not come back. Only the nodes added so far are asked; if none has
+     * the role, nothing happens. Example: {@code cluster(3, Chatter::new).crash(n -> n.leads, ms(400))}
      */
     public Cluster<N> crash(Predicate<? super N> who, Duration at) {
         return crash(who, at, null);
     }
 
-    /** The same, and starts again. */
+    /**
+     * The first node that has this role at {@code at} crashes, and restarts later. Example: {@code cluster(3, Chatter::new).crash(n ->
+     * n.leads, ms(400), ms(900))}
+     */
     public Cluster<N> crash(Predicate<? super N> who, Duration at, Duration restart) {
         return aimed("crash(n -> …, …)", at, (Elsewhere.Sent<List<N>, Fault>) nodes -> {
             for (int i = 0; i < nodes.size(); i++) if (nodes.get(i) != null && who.test(nodes.get(i))) return new Fault.Crash(at, restart, i);
@@ -328,7 +385,8 @@ public final class Cluster<N extends Node<?>> {
 
     /**
      * A fault that is chosen at {@code at} by what the nodes are then; null for none. It is in the plan of the run that comes of it, see
-     * {@link Run#faults()}: a cluster with that plan, and the same seed, runs alike.
+     * {@link Run#faults()}: a cluster with that plan, and the same seed, runs alike. Example: {@code cluster(3,
+     * Chatter::new).fault(ms(400), nodes -> new distsys.run.Fault.Pause(ms(400), ms(900), nodes.getFirst().leads ? 0 : 1))}
      */
     public Cluster<N> fault(Duration at, Function<? super List<N>, ? extends Fault> fault) {
         return aimed("fault(…, nodes -> …)", at, fault);
@@ -338,16 +396,19 @@ public final class Cluster<N extends Node<?>> {
         return wanting(wanted.with(new Supervision.Aimed<>(at, fault))).ofNodesSoFar(call);
     }
 
-    /** Faults drawn for each seed: {@code faults(seed -> …)}. They come after those of the plan. */
+    /**
+     * Faults that are drawn for each seed. They come after those of the plan. Example: {@code cluster(3, Chatter::new).faults(seed ->
+     * distsys.run.Swarm.plan(seed, 3, seconds(2)))}
+     */
     public Cluster<N> faults(LongFunction<? extends List<? extends Fault>> plan) {
         return deferring(drawn.and((seed, _) ->
                 List.copyOf(Objects.requireNonNull(plan.apply(seed), "faults(seed -> …) gave null; no faults are List.of()"))));
     }
 
     /**
-     * For each seed other faults of every kind that a crash-tolerant protocol must survive: cuts, losses, crashes, pauses, slow links and disks,
-     * clocks that go wrong. All are over at {@code end}. Clients are spared. So are servers that are added after a client or after
-     * this call, with a warning.
+     * Different faults for each seed, of every kind that a crash-tolerant protocol must survive: cuts, losses, crashes, pauses, slow links
+     * and disks, and clocks that go wrong. All are over at {@code end}. Clients are spared. So are servers that are added after a client or
+     * after this call, with a warning. Example: {@code cluster(3, Chatter::new).randomFaults(seconds(2))}
      */
     public Cluster<N> randomFaults(Duration end) {
         int nodes = (int) factories.stream().takeWhile(Cluster::makesServers).count();
@@ -356,8 +417,9 @@ public final class Cluster<N extends Node<?>> {
     }
 
     /**
-     * The crashes of the plan, those of {@link #randomFaults} included, fall inside handlers, not between them: between two messages, or between
-     * an answer and the sync that should have come before it. Where, is drawn for each seed.
+     * The crashes of the plan, those of {@link #randomFaults} included, fall inside handlers, not between them: between two messages, or
+     * between an answer and the sync that should have come before it. Where, is drawn for each seed. Example: {@code cluster(3,
+     * Chatter::new).randomFaults(seconds(2)).crashesInside()}
      */
     public Cluster<N> crashesInside() {
         DeferredFaults.Plan before = wholePlan();
@@ -374,7 +436,10 @@ public final class Cluster<N extends Node<?>> {
         return set(settings.withFaults(List.of())).deferring(new DeferredFaults(whole, drawn.roles()));
     }
 
-    /** Ends a run at the first event after which this does not hold: {@link Run#failure()} says so, and pictures point at it. */
+    /**
+     * Ends a run at the first event after which this does not hold: {@link Run#failure()} says so, and pictures point at it. Example:
+     * {@code cluster(3, Chatter::new).always("one leader", nodes -> nodes.stream().filter(n -> n.leads).count() <= 1)}
+     */
     public Cluster<N> always(String name, Predicate<? super List<N>> holds) {
         Objects.requireNonNull(holds, "always(name, …) needs to know what must hold: nodes -> …");
         return wanting(wanted.with(new Supervision.Always<N>(name, (Predicate<List<N>> & Serializable)
@@ -382,24 +447,27 @@ public final class Cluster<N extends Node<?>> {
                 .ofNodesSoFar("always(\"" + name + "\", …)");
     }
 
-    /** Adds faults to the plan. */
+    /** Adds faults to the plan. Example: {@code cluster(3, Chatter::new).fault(new distsys.run.Fault.Pause(ms(100), ms(300), 1))} */
     public Cluster<N> fault(Fault... more) {
         return faults(Arrays.asList(more));
     }
 
-    /** Adds a whole plan of faults. */
+    /** Adds a whole plan of faults. Example: {@code cluster(3, Chatter::new).faults(run.faults())} */
     public Cluster<N> faults(List<? extends Fault> more) {
         return set(settings.withMore(more));
     }
 
-    /** The run ends after {@code budget} events, if it has not ended before; {@value Settings#EVENTS} if not set. */
+    /**
+     * The run ends after {@code budget} events, if it has not ended before; {@value Settings#EVENTS} if not set. Example: {@code cluster(3,
+     * Chatter::new).events(100_000)}
+     */
     public Cluster<N> events(long budget) {
         return set(settings.withEvents(budget));
     }
 
     /**
-     * The trace keeps the first {@code events} events, {@value Settings#KEEP} if not set. That costs memory, and changes neither
-     * the run nor its digest.
+     * The trace keeps the first {@code events} events, {@value Settings#KEEP} if not set. That costs memory, and changes neither the run
+     * nor its digest. Example: {@code cluster(3, Chatter::new).keeping(500_000)}
      *
      * @throws IllegalArgumentException if it is less than 1
      */
@@ -409,67 +477,86 @@ public final class Cluster<N extends Node<?>> {
     }
 
     /**
-     * What the nodes' fields were on the way is not kept: each event costs less then, in a run of nodes that hold thousands of things many
-     * times less. How they are in the end can be seen all the same.
+     * Records the events, but not how the nodes' fields changed, which is much faster for nodes with a lot of state. {@link Run#why} then
+     * cannot explain the fields, but {@link Run#nodes} still has their final values. Example: {@code cluster(3,
+     * Chatter::new).withoutFields()}
      */
     public Cluster<N> withoutFields() {
         return set(settings.withKeep(settings.keep(), false));
     }
 
-    /** The digest covers payloads, too: dearer, and sharper. */
+    /** Makes the digest cover the contents of messages too, which is slower. Example: {@code cluster(3, Chatter::new).strict()} */
     public Cluster<N> strict() {
         return set(settings.withStrict(true));
     }
 
-    /** When runs of this cluster end; without it they end when nothing is left to happen. */
+    /**
+     * When runs of this cluster end; without it they end when nothing is left to happen. Example: {@code cluster(3,
+     * Chatter::new).until(seconds(2))}
+     */
     public Cluster<N> until(Duration end) {
         return set(settings.withUntil(end));
     }
 
-    /** A run ends at the first event after which this is true of the nodes, if its time is not up before; of one that has not started yet there is null. */
+    /**
+     * Ends a run at the first event after which this is true of the nodes. The list has null for a node that has not started yet. Example:
+     * {@code cluster(3, Chatter::new).until(nodes -> nodes.getFirst().heard > 10)}
+     */
     public Cluster<N> until(Predicate<? super List<N>> over) {
         return wanting(wanted.until(over));
     }
 
-    /** Computes {@code value} over all nodes every {@code every} of the run's time; see {@link Run#series}. */
+    /**
+     * Computes {@code value} over all nodes every {@code every} of the run's time; see {@link Run#series}. Example: {@code cluster(3,
+     * Chatter::new).probe("heard", ms(10), nodes -> nodes.getFirst().heard)}
+     */
     public Cluster<N> probe(String name, Duration every, ToDoubleFunction<List<N>> value) {
         return wanting(wanted.with(new Probe<>(name, every, value)));
     }
 
-    /** Runs for {@code time}. */
+    /** Runs for {@code time}. Example: {@code cluster(3, Chatter::new).run(seconds(2))} */
     public Run<N> run(Duration time) {
         return until(time).run();
     }
 
-    /** Runs until nothing is left to happen, or until the time or the budget that was set. */
+    /**
+     * Runs until nothing is left to happen, or until the time or the budget that was set. Example: {@code cluster(3, Chatter::new).run()}
+     */
     public Run<N> run() {
         Settings s = planned();
         return simulate(s, s, _ -> { });
     }
 
     /**
-     * Runs for {@code time} on the wall's clock: each node on a thread of its own, in this JVM. What happens is recorded as in
-     * {@link #run(Duration)}, but two live runs are never quite the same.
+     * Runs for {@code time} in real time, each node on its own thread. Events are recorded as in {@link #run(Duration)}, but no two live
+     * runs are quite the same. A fault that needs simulated time is rejected. Example: {@code cluster(3, Chatter::new).live(seconds(2))}
      */
     public Run<N> live(Duration time) {
         return until(time).live();
     }
 
-    /** Runs in real time until nothing is left to happen, or until the time or the budget that was set. */
+    /**
+     * Runs in real time until nothing is left to happen, or until the time or the budget that was set. Example: {@code cluster(3,
+     * Chatter::new).live()}
+     */
     public Run<N> live() {
         Settings s = planned();
         return Run.of(new LiveRun<N>(s, ids(), factories, live("live")).run(), s);
     }
 
     /**
-     * Runs for {@code time} on the wall's clock, each node in a process of its own; messages go over loopback TCP. Clients stay here.
-     * The nodes' classes need a constructor that takes nothing, and their fields are seen in the trace only: {@link Run#nodes()} holds null.
+     * Runs for {@code time} on the wall's clock, each node in a process of its own; messages go over loopback TCP. Clients stay here. The
+     * nodes' classes need a constructor that takes nothing, and their fields are seen in the trace only: {@link Run#nodes()} holds null.
+     * Example: {@code cluster(3, Chatter::new).liveInProcesses(seconds(2))}
      */
     public Run<N> liveInProcesses(Duration time) {
         return until(time).liveInProcesses();
     }
 
-    /** Runs each node in a process of its own until nothing is left to happen, or until the time or the budget that was set. */
+    /**
+     * Runs each node in a process of its own until nothing is left to happen, or until the time or the budget that was set. Example:
+     * {@code cluster(3, Chatter::new).liveInProcesses()}
+     */
     public Run<N> liveInProcesses() {
         Platform.current().requireProcesses();
         Settings s = planned();
@@ -477,9 +564,14 @@ public final class Cluster<N extends Node<?>> {
     }
 
     /**
-     * A small run on this seed for which {@code fails} is still true, with as few faults, nodes and messages as possible. Messages
-     * taken away are lost. In a run of more than 500 events, the faults also move earlier and the run ends once {@code fails} is true;
-     * there, messages are taken away only if that halves the run.
+     * A small run on this seed for which {@code fails} is still true. It first removes the faults and nodes that the failure does not need.
+     * Example: {@code cluster(3, Chatter::new).shrink(r -> r.lost() > 0)}
+     *
+     * <p>If up to 500 events are left, it then drops every message that the failure does not need, unless that adds events, as retries do.
+     * In a longer run, it moves the faults earlier, and ends the run once {@code fails} is true, provided that this is also true at the
+     * original end. There it drops messages only if that halves the run.
+     *
+     * <p>{@link Run#faults()} of the result has the new times, but does not list dropped messages or removed nodes.
      *
      * @throws IllegalArgumentException if {@code fails} is not true to begin with
      */
@@ -501,9 +593,9 @@ public final class Cluster<N extends Node<?>> {
     }
 
     /**
-     * The run in which just the events of {@code schedule} happen, in their order; its times are for display. It must be a trace of
-     * this program, from whatever engine, or of one that does the same. Its faults are those that the trace tells of; if it holds no plan,
-     * those of this cluster.
+     * The run in which just the events of {@code schedule} happen, in their order; its times are for display. It must be a trace of this
+     * program, from whatever engine, or of one that does the same. Its faults are those that the trace tells of; if it holds no plan, those
+     * of this cluster. Example: {@code cluster(3, Chatter::new).replay(run.trace())}
      *
      * @throws IllegalArgumentException naming the first event that this program does not lead to
      */
@@ -515,12 +607,18 @@ public final class Cluster<N extends Node<?>> {
         return Run.of(outcome(simulation), faulty).repeatedBy(_ -> replay(schedule));
     }
 
-    /** As {@link #replay(Trace)}, of a trace that someone shared as text, in whatever form. */
+    /**
+     * As {@link #replay(Trace)}, of a trace that someone shared as text, in whatever form. Example: {@code cluster(3,
+     * Chatter::new).replay(run.trace().text())}
+     */
     public Run<N> replay(String shared) {
         return replay(Trace.parse(shared));
     }
 
-    /** The same cluster on every seed from {@code first} to {@code last}, both included. */
+    /**
+     * The same cluster on every seed from {@code first} to {@code last}, both included. Example: {@code cluster(3, Chatter::new).seeds(1,
+     * 1_000)}
+     */
     public Sweep<N> seeds(long first, long last) {
         warnOfSkippedServers();                             // here too, since the runs may take place in another JVM
         return new Sweep<>(this, first, last);
@@ -529,7 +627,8 @@ public final class Cluster<N extends Node<?>> {
     /**
      * Looks for a few faults that break this cluster. Each run has a short chain of them among the servers: cuts, lost, late and repeated
      * messages, crashes and pauses, many of them aimed at the nodes' own messages and syncs. Then everything heals. A run fails if a
-     * handler throws, if a claim of {@link #always} breaks, or if the goal is not met within 10 s of the last fault.
+     * handler throws, if a claim of {@link #always} breaks, or if the goal is not met within 10 s of the last fault. Example:
+     * {@code cluster(3, Chatter::new).searchFaults("all agree", nodes -> true)}
      *
      * @param goal  what must come true in the end, such as {@code "all have decided"}
      * @param isMet is asked after each event once the faults have ended, and sees every node that has not crashed for good, clients

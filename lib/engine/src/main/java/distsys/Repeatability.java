@@ -14,7 +14,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 
-/** Whether each seed gave the same run twice, and if not, the first event that differs: see {@link Sweep#repeatable}. */
+/**
+ * Whether each seed gave the same run twice, and if not, the first event that differs: see {@link Sweep#repeatable}.
+ *
+ * <p>It compares every event's time and contents, but not the nodes' fields. Like a history, it ignores your own {@code transient} fields,
+ * and compares values of the JDK and of libraries by their content or refuses them.
+ *
+ * <p>Both runs share a JVM, so it cannot reveal what is fixed for a JVM's lifetime: the order of a {@code Set.of}, an enum's hash code, or
+ * a random number in a static field. It can also miss a coarse reading of the system clock. To catch those, compare
+ * {@code strict().run().digest()} from two JVMs.
+ */
 public final class Repeatability implements Shown {
 
     /** How many characters of a long event are shown on each side of the difference. */
@@ -81,7 +90,19 @@ public final class Repeatability implements Shown {
         return differing.isEmpty();
     }
 
-    /** One warning for each place where a node created a thread during these runs. */
+    /**
+     * One warning for each place where a constructor or handler created a thread during these runs, even inside a jar. Threads that take
+     * turns through {@link distsys.model.Lifecycle#handOver} don't count. For a {@link distsys.hosting.HostNode}, ordinary runs and sweeps
+     * print the warning to {@code System.err} too, once per class and place.
+     *
+     * <p>It misses work for a thread that already exists. A static pool, or the JDK's scheduler behind {@code orTimeout}, is noticed only
+     * in the run that creates its thread. If that was an earlier run of the same {@code HostNode} class, only the result's text mentions
+     * it.
+     *
+     * <p>It also misses threads that don't inherit thread-locals, such as the common pool's workers behind {@code supplyAsync} and parallel
+     * streams. If one of those uses the node during the run, the run fails. Nor does it see the threads that a client script or
+     * {@code stop(…)} creates, or any in live runs and the explorer.
+     */
     public List<String> warnings() {
         return warnings;
     }

@@ -101,17 +101,17 @@ public final class Run<N extends Node<?>> implements Shown {
         return new Run<>(outcome, settings, source, laterSends, how);
     }
 
-    /** What happened. */
+    /** Everything that happened, as data. Example: {@code run.trace()} */
     public Trace trace() {
         return outcome.trace();
     }
 
-    /** The events kept, in order: of a long run only the first, see {@link Cluster#keeping}. */
+    /** The events kept, in order: of a long run only the first, see {@link Cluster#keeping}. Example: {@code run.events()} */
     public List<Event> events() {
         return outcome.trace().events();
     }
 
-    /** The nodes as the run left them, by index. */
+    /** The nodes as the run left them, by index. Example: {@code run.nodes()} */
     public List<N> nodes() {
         return outcome.nodes();
     }
@@ -121,22 +121,25 @@ public final class Run<N extends Node<?>> implements Shown {
         return new Run<>(outcome.with(trace(), nodes().subList(0, n)), settings, repeating, laterSends, repeat);
     }
 
-    /** The nodes of one class, with their type, in a cluster that also has clients or other nodes: {@code nodesOf(Replica.class)}. */
+    /**
+     * The nodes of one class, with their type, in a cluster that also has clients or other nodes. Example:
+     * {@code run.nodesOf(Chatter.class)}
+     */
     public <T> List<T> nodesOf(Class<T> type) {
         return nodes().stream().filter(type::isInstance).map(type::cast).toList();
     }
 
-    /** The node with this index. */
+    /** The node with this index. Example: {@code run.node(0).heard} */
     public N node(int index) {
         return outcome.nodes().get(index);
     }
 
-    /** The seed of every draw. */
+    /** The seed of every draw. Example: {@code run.seed()} */
     public long seed() {
         return settings.seed();
     }
 
-    /** The plan of what went wrong. */
+    /** The plan of what went wrong. Example: {@code run.faults()} */
     public List<Fault> faults() {
         return settings.faults();
     }
@@ -144,6 +147,7 @@ public final class Run<N extends Node<?>> implements Shown {
     /**
      * The cluster itself, step by step: who knows what, and which messages are in flight. If the run can be repeated, as for
      * {@link #touch}, a click crashes a node or loses a message. If a handler of yours has failed, it opens as {@link #debug} does.
+     * Example: {@code run.view()}
      */
     public ClusterView view() {
         var view = new ClusterView(trace(), nodes()).title(failure().isEmpty() ? null : failure());
@@ -153,13 +157,17 @@ public final class Run<N extends Node<?>> implements Shown {
         return source == null || !Touchable.refusal(trace()).isEmpty() ? view : view.changeable(this::result, "");
     }
 
-    /** The same with a description that serves many runs: {@code run.view(Views.RAFT)}. */
+    /**
+     * The cluster view with a description that serves many runs, such as {@code Views.RAFT}. Example: {@code run.view(view ->
+     * view.colour("leads"))}
+     */
     public ClusterView view(UnaryOperator<ClusterView> description) {
         return description.apply(view());
     }
 
     /**
      * The cluster view beside your code: the lines that ran in each step, with their values. A run that failed opens at its failure.
+     * Example: {@code run.debug()}
      *
      * @throws IllegalStateException if this run was live, or if the source of its nodes is not known
      */
@@ -181,8 +189,8 @@ public final class Run<N extends Node<?>> implements Shown {
     }
 
     /**
-     * The diagram in which a click loses a message or crashes a node, and shows what comes of it. It prints each change as a call of one
-     * of the methods below.
+     * The diagram in which a click loses a message or crashes a node, and shows what comes of it. It prints each change as a call of one of
+     * the methods below. Example: {@code run.touch()}
      *
      * @throws IllegalStateException    if the run cannot be repeated, as for {@link #with}
      * @throws IllegalArgumentException if it has more than 20,000 events or 100 nodes
@@ -193,7 +201,8 @@ public final class Run<N extends Node<?>> implements Shown {
     }
 
     /**
-     * The same program with the same seed, and these faults too. Whatever they do not reach happens exactly as before.
+     * The same program with the same seed, and these faults too. Whatever they do not reach happens exactly as before. Example:
+     * {@code run.with(new distsys.run.Fault.Pause(ms(100), ms(300), 1))}
      *
      * @throws IllegalStateException if this run was live, shrunk, or replayed from a trace
      */
@@ -231,8 +240,8 @@ public final class Run<N extends Node<?>> implements Shown {
     }
 
     /**
-     * What if this message had been lost? The same run, but the message that event {@code number} sent, or brought, does not arrive. Look at both:
-     * {@code compare(run, run.losing(42))}. Here and below, the number is that of the run on which the method is called.
+     * The same run, but the message that event {@code number} sent or delivered is lost. {@link Lab#compare} shows both runs. In this and
+     * the related methods, the number is that of the run on which the method is called. Example: {@code run.losing(42)}
      *
      * @throws IllegalArgumentException if that event is no message
      */
@@ -244,37 +253,52 @@ public final class Run<N extends Node<?>> implements Shown {
                 : new Fault.LostMessage(Duration.ofNanos(sent.time()), sent.seq()));
     }
 
-    /** The same run, but this message arrives {@code by} later. Others may overtake it, even on a FIFO link. */
+    /**
+     * The same run, but this message arrives {@code by} later. Others may overtake it, even on a FIFO link. Example:
+     * {@code run.delaying(42, ms(5))}
+     */
     public Run<N> delaying(long number, Duration by) {
         return with(new Fault.DelayOne(name(number), by));
     }
 
-    /** The same run, but this message arrives once more, {@code after} its first arrival. */
+    /** The same run, but this message arrives once more, {@code after} its first arrival. Example: {@code run.duplicating(42, ms(5))} */
     public Run<N> duplicating(long number, Duration after) {
         return with(new Fault.DuplicateOne(name(number), after));
     }
 
-    /** The same run, but the sender crashes instead of sending this message. It restarts {@code downFor} later; null for never. */
+    /**
+     * The same run, but the sender crashes instead of sending this message. It restarts {@code downFor} later; null for never. Example:
+     * {@code run.crashingBefore(42, null)}
+     */
     public Run<N> crashingBefore(long number, Duration downFor) {
         return with(new Fault.CrashAtSend(name(number), false, downFor));
     }
 
-    /** The same, but it crashes once it has sent the message, before its next send or sync. */
+    /**
+     * The same run, but the sender crashes once it has sent this message, before its next send or sync. Example:
+     * {@code run.crashingAfter(42, null)}
+     */
     public Run<N> crashingAfter(long number, Duration downFor) {
         return with(new Fault.CrashAtSend(name(number), true, downFor));
     }
 
-    /** The same run, but the node with this name crashes; {@code restart} is null if it stays down. */
+    /**
+     * The same run, but the node with this name crashes; {@code restart} is null if it stays down. Example: {@code run.crashing("n0",
+     * ms(5), null)}
+     */
     public Run<N> crashing(String node, Duration at, Duration restart) {
         return with(new Fault.Crash(at, restart, id(node).index()));
     }
 
-    /** The same run, but this node does nothing from {@code at} until {@code until}. */
+    /** The same run, but this node does nothing from {@code at} until {@code until}. Example: {@code run.pausing("n0", ms(5), ms(9))} */
     public Run<N> pausing(String node, Duration at, Duration until) {
         return with(new Fault.Pause(at, until, id(node).index()));
     }
 
-    /** The same run, but a partition isolates this node; {@code until} is null if it never heals. */
+    /**
+     * The same run, but a partition isolates this node; {@code until} is null if it never heals. Example: {@code run.isolating("n0", ms(5),
+     * ms(9))}
+     */
     public Run<N> isolating(String node, Duration at, Duration until) {
         return with(new Fault.Partition(at, until, List.of(id(node).index())));
     }
@@ -308,28 +332,28 @@ public final class Run<N extends Node<?>> implements Shown {
         return outcome.ending() == Outcome.Ending.BUDGET;
     }
 
-    /** 16 hexadecimal digits that tell two runs apart. */
+    /** 16 hexadecimal digits that tell two runs apart. Example: {@code run.digest()} */
     public String digest() {
         return Digest.text(outcome.trace().digest(), 16);
     }
 
-    /** How many messages were sent. */
+    /** How many messages were sent. Example: {@code run.sent()} */
     public long sent() {
         return outcome.sent();
     }
 
-    /** How many messages arrived. */
+    /** How many messages arrived. Example: {@code run.delivered()} */
     public long delivered() {
         return outcome.delivered();
     }
 
-    /** How many messages were lost. */
+    /** How many messages were lost. Example: {@code run.lost()} */
     public long lost() {
         return outcome.lost();
     }
 
     /**
-     * How many messages of one type were sent. It costs a look at each event.
+     * How many messages of one type were sent. It costs a look at each event. Example: {@code run.sent("Hello")}
      *
      * @throws IllegalArgumentException if not all events were {@linkplain Cluster#keeping kept}, unless the run was simulated from a seed
      *     and its later messages were records or enum constants
@@ -340,18 +364,18 @@ public final class Run<N extends Node<?>> implements Shown {
         return later + events().stream().filter(e -> e.kind() == Kind.SEND && e.type().equals(type)).count();
     }
 
-    /** Happened-before over this run. */
+    /** Happened-before over this run. Example: {@code run.causality()} */
     public Causality causality() {
         if (causality == null) causality = Causality.of(trace());
         return causality;
     }
 
-    /** What the nodes logged. */
+    /** What the nodes logged. Example: {@code run.logBook()} */
     public LogBook logBook() {
         return LogBook.of(trace(), failed() ? failure() : "");
     }
 
-    /** What a probe saw. */
+    /** What a probe saw. Example: {@code run.series("heard")} */
     public Outcome.Series series(String probe) {
         Outcome.Series s = outcome.series().get(probe);
         if (s == null) throw new IllegalArgumentException("there was no probe \"" + probe + "\"; there is " + outcome.series().keySet());
@@ -359,7 +383,7 @@ public final class Run<N extends Node<?>> implements Shown {
     }
 
     /**
-     * What the nodes' processors and disks were busy with, in the order in which it was asked for.
+     * What the nodes' processors and disks were busy with, in the order in which it was asked for. Example: {@code run.uses()}
      *
      * @throws IllegalArgumentException if there was more work than the run {@linkplain Cluster#keeping keeps} events
      */
@@ -368,14 +392,14 @@ public final class Run<N extends Node<?>> implements Shown {
         return outcome.uses();
     }
 
-    /** For each node, the intervals in which these fields kept their values: {@code spans("role", "term")}. */
+    /** For each node, the intervals in which it was up and these fields kept their values. Example: {@code run.spans("role", "term")} */
     public List<Span> spans(String... fields) {
         return Span.of(trace(), List.of(fields));
     }
 
     /**
-     * The nodes as dots that change state: {@code population("knows")}. A simulated run is repeated to take the samples, so its trace may
-     * be cut off or lack fields.
+     * The nodes as dots that change state. A simulated run is repeated to take the samples, so its trace may be cut off or lack fields.
+     * Example: {@code run.population("knows")}
      *
      * @param state a field, or a template such as <code>{knows?informed:uninformed}</code>
      * @throws IllegalArgumentException if no node has the field, or more than 20,000 do
@@ -385,7 +409,7 @@ public final class Run<N extends Node<?>> implements Shown {
         return population(state, null);
     }
 
-    /** The same with this time between samples, of which there may be 200. */
+    /** The same with this time between samples, of which there may be 200. Example: {@code run.population("knows", ms(100))} */
     public Population population(String state, Duration every) {
         var census = new Census(trace(), nodes(), outcome.end(), state, every);
         try (var _ = Prints.leftOut()) {
@@ -398,13 +422,16 @@ public final class Run<N extends Node<?>> implements Shown {
         return new Population(census);
     }
 
-    /** Those intervals as bars, to scale, coloured by the first field: {@code timeline("role", "term")}. */
+    /**
+     * The intervals of {@link #spans} as bars, to scale, with crashes and partitions. It draws up to 12 nodes, and the first field can have
+     * four values before colours repeat. Example: {@code run.timeline("role", "term")}
+     */
     public StateTimeline timeline(String... fields) {
         return StateTimeline.of(trace(), List.of(fields));
     }
 
     /**
-     * Who was busy with what, and what had to wait: a row for each processor and disk, to scale.
+     * Who was busy with what, and what had to wait: a row for each processor and disk, to scale. Example: {@code run.busy()}
      *
      * @throws IllegalArgumentException if no node asked anything of its machine
      */
@@ -414,7 +441,7 @@ public final class Run<N extends Node<?>> implements Shown {
     }
 
     /**
-     * The work that waits for each machine, drawn as queues that can be played.
+     * The work that waits for each machine, drawn as queues that can be played. Example: {@code run.queues()}
      *
      * @throws IllegalArgumentException if more than 32 machines had work
      */
@@ -423,7 +450,7 @@ public final class Run<N extends Node<?>> implements Shown {
     }
 
     /**
-     * The elements of a list or queue in the nodes' fields, drawn as requests that wait.
+     * The elements of a list or queue in the nodes' fields, drawn as requests that wait. Example: {@code run.queues("waiting")}
      *
      * @throws IllegalArgumentException if no node or more than 32 have such a field, or the trace exceeds 50 million characters
      */
@@ -432,7 +459,8 @@ public final class Run<N extends Node<?>> implements Shown {
     }
 
     /**
-     * How many messages arrived a second, over time: all of them, or a line for each of these types, as in {@code throughput("Done", "Failed")}.
+     * How many messages arrived per second, over time: a line for each of these types, or one for all messages if none is named. Example:
+     * {@code run.throughput("Done", "Failed")}
      *
      * @throws IllegalArgumentException if none of a type arrived
      */
@@ -443,7 +471,7 @@ public final class Run<N extends Node<?>> implements Shown {
     /**
      * What the clients saw: each call of a script is an operation, named after its request: {@code Put("x", 1)} is {@code put ["x", 1]},
      * and what {@code Value(1)} answers is 1. For late replies, see {@link ClientCalls}. Other nodes can record operations with
-     * {@link distsys.hosting.Operations}.
+     * {@link distsys.hosting.Operations}. Example: {@code check(run.history(), linearizable(register()))}
      *
      * @throws IllegalArgumentException if no call was recorded, or an operation has a value whose content cannot be read
      */
@@ -451,7 +479,10 @@ public final class Run<N extends Node<?>> implements Shown {
         return ClientCalls.of(trace(), Set.of(), scripts());
     }
 
-    /** The same; a call that was answered by a message of one of these classes had no effect: {@code history(NotLeader.class)}. */
+    /**
+     * The clients' history, in which a response of one of these classes means that the operation had no effect. Example:
+     * {@code run.history(Refused.class)}
+     */
     public History history(Class<?>... refusals) {
         return ClientCalls.of(trace(), Arrays.stream(refusals).map(Canon::name).collect(Collectors.toSet()), scripts());
     }
@@ -461,7 +492,7 @@ public final class Run<N extends Node<?>> implements Shown {
                 .collect(Collectors.toSet());
     }
 
-    /** The space-time diagram, to step through in the page. */
+    /** The space-time diagram, to step through in the page. Example: {@code run.spaceTime()} */
     public SpaceTime spaceTime() {
         SpaceTime picture = SpaceTime.of(trace());
         if (!failed()) return picture;
@@ -470,15 +501,16 @@ public final class Run<N extends Node<?>> implements Shown {
     }
 
     /**
-     * What the protocol did, for those who do not know the run: who leads when, which messages changed something, and the replicated logs side by
-     * side. Works for any node class; what it guesses from names and values can be said instead, as in {@code run.story().colour("role").hide("Ack")}.
+     * What the protocol did: which node leads when, which messages changed something, and the replicated logs side by side. It works for
+     * any node class, and you can override what it guesses from names and values. Example: {@code run.story().colour("role").hide("Ack")}
      */
     public RunStory story() {
         return spaceTime().story();
     }
 
     /**
-     * The story with this field as the replicated log: {@code run.logs("log")}.
+     * The story with this field as the replicated log. Add {@code asBlocks()} for only the logs, as aligned rows of blocks. Example:
+     * {@code run.logs("log")}
      *
      * @throws IllegalArgumentException if no node has such a field or it is no list, naming the fields there are
      */
@@ -487,8 +519,9 @@ public final class Run<N extends Node<?>> implements Shown {
     }
 
     /**
-     * Who believes what about whom, through the whole run and at each moment of it: for nodes with a field that maps others to something with a
-     * status, such as {@code SUSPECT} or {@code DEAD}. A member that is not in the map is considered alive.
+     * Who believes what about whom, through the whole run and at each moment of it: for nodes with a field that maps others to something
+     * with a status, such as {@code SUSPECT} or {@code DEAD}. A member that is not in the map is considered alive. Example:
+     * {@code run.beliefs()}
      *
      * @throws IllegalArgumentException if no node has such a field, naming the fields there are
      */
@@ -496,17 +529,17 @@ public final class Run<N extends Node<?>> implements Shown {
         return Beliefs.of(spaceTime(), null);
     }
 
-    /** The same of this field: {@code run.beliefs("beliefs")}. */
+    /** The nodes' beliefs about each other, read from this field. Example: {@code run.beliefs("beliefs")} */
     public Beliefs beliefs(String field) {
         return Beliefs.of(spaceTime(), field);
     }
 
-    /** Why a field was what it was when the run ended: {@code run.why("B", "clock")}. */
+    /** Why a field had its final value. Example: {@code run.why("n0", "heard")} */
     public SpaceTime why(String node, String field) {
         return why(node, field, Math.max(0, trace().total() - 1));
     }
 
-    /** Why a field was what it was at a time of the run. */
+    /** Why a field was what it was at a time of the run. Example: {@code run.why("n0", "heard", ms(400))} */
     public SpaceTime why(String node, String field, Duration at) {
         if (at.toNanos() >= trace().end()) trace().requireAll("the later values of " + field);
         long last = 0;
@@ -515,7 +548,8 @@ public final class Run<N extends Node<?>> implements Shown {
     }
 
     /**
-     * Why a field was what it was just after event {@code seq}: the line of causes behind it, in a sentence and in the picture.
+     * Why a field was what it was just after event {@code seq}: the line of causes behind it, in a sentence and in the picture. Example:
+     * {@code run.why("n0", "heard", 42)}
      *
      * @throws IllegalArgumentException if there is no such node or field, naming those there are, or if that event was not kept
      */
@@ -525,28 +559,28 @@ public final class Run<N extends Node<?>> implements Shown {
 
     /**
      * Writes the run to a file that can be sent to others: a page to look at ({@code .html}), a log for ShiViz ({@code .log}), JSON
-     * ({@code .json}), or else the text form. {@link Lab#load} reads each of them.
+     * ({@code .json}), or else the text form. {@link Lab#load} reads each of them. Example: {@code run.save("run.html")}
      */
     public Shown save(String file) {
         return TraceFile.write(file, spaceTime());
     }
 
-    /** A cell that shows this run to whoever pastes it into a notebook. */
+    /** A cell that shows this run to anyone who pastes it into a notebook. Example: {@code run.asCell()} */
     public Shown asCell() {
         return TraceFile.cell(trace());
     }
 
-    /** Every event as a numbered line. */
+    /** Every event as a numbered line. Example: {@code run.listing()} */
     public Listing listing() {
         return Listing.of(trace());
     }
 
-    /** Whether a handler threw or broke a rule. */
+    /** Whether a handler threw or broke a rule. Example: {@code run.failed()} */
     public boolean failed() {
         return outcome.failure() != null;
     }
 
-    /** What went wrong, in one sentence; empty if nothing did. */
+    /** What went wrong, in one sentence; empty if nothing did. Example: {@code run.failure()} */
     public String failure() {
         return failed() ? outcome.failure().sentence() : "";
     }
@@ -556,7 +590,7 @@ public final class Run<N extends Node<?>> implements Shown {
         return failed() ? outcome.failure().cause() : null;
     }
 
-    /** This run, or its failure as an exception. */
+    /** This run, or its failure as an exception. Example: {@code run.orThrow()} */
     public Run<N> orThrow() {
         if (!failed()) return this;
         var thrown = new NodeFailure(seed(), failure(), outcome.failure().cause());
@@ -598,6 +632,7 @@ public final class Run<N extends Node<?>> implements Shown {
         }
     }
 
+    /** A one-line summary of the run, after its failure if it has one. Example: {@code run.text()} */
     @Override public String text() {
         String ending = switch (outcome.ending()) {
             case TIME -> "";
@@ -611,7 +646,7 @@ public final class Run<N extends Node<?>> implements Shown {
                 trace().total(), Times.text(outcome.end()), sent(), delivered(), lost(), digest(), ending);
     }
 
-    /** The debugger, if a handler of yours has thrown or used up its steps; otherwise null. */
+    /** The debugger, if a handler of yours has thrown or used up its steps; otherwise null. Example: {@code run.html()} */
     @Override public String html() {
         return hasFailingLine() ? debug().html() : null;
     }

@@ -67,8 +67,9 @@ public final class Sweep<N extends Node<?>> {
     }
 
     /**
-     * The same sweep, whose seeds are divided over the executors of a Spark: the results are equal. What lambdas change there, they change
-     * there only. Where no Spark is to be had, a sentence says so, and the runs take place here.
+     * The same sweep on the executors of a Spark cluster, with the same results. What lambdas change there, they change only there. If
+     * Spark is not available, a sentence says so, and the runs take place here. Example: {@code cluster(3, Chatter::new).seeds(1,
+     * 1_000).onSpark("local[2]")}
      *
      * @param master {@code "local[2]"} for two threads of one other JVM, or the address of a Spark on this machine
      */
@@ -79,8 +80,8 @@ public final class Sweep<N extends Node<?>> {
     }
 
     /**
-     * The same sweep, in which a run that {@linkplain Run#failed fails} is a result like any other, instead of ending the sweep:
-     * {@code seeds(1, 1_000).includingFailures().count("fails", run -> run.failed())}.
+     * The same sweep, in which a run that {@linkplain Run#failed fails} is a result like any other, instead of ending the sweep. Example:
+     * {@code cluster(3, Chatter::new).seeds(1, 1_000).includingFailures().count("fails", r -> r.failed())}
      */
     public Sweep<N> includingFailures() {
         Sweep<N> sweep = copy();
@@ -96,40 +97,54 @@ public final class Sweep<N extends Node<?>> {
         return sweep;
     }
 
-    /** How many seeds. */
+    /** How many seeds. Example: {@code cluster(3, Chatter::new).seeds(1, 1_000).size()} */
     public long size() {
         return last - first + 1;
     }
 
-    /** Also computes {@code value} of every run. */
+    /**
+     * Also computes {@code value} of every run. It changes this sweep, so it can be called in a loop. Example: {@code cluster(3,
+     * Chatter::new).seeds(1, 1_000).measure("sent", r -> r.sent()).histogram("sent")}
+     */
     public Sweep<N> measure(String name, ToDoubleFunction<Run<N>> value) {
         measures.put(name, value);
         measured = null;
         return this;
     }
 
-    /** What was measured under this name, by seed. */
+    /**
+     * What was measured under this name, by seed. Example: {@code cluster(3, Chatter::new).seeds(1, 1_000).measure("sent", r ->
+     * r.sent()).values("sent")}
+     */
     public double[] values(String name) {
         if (!measures.containsKey(name)) throw new IllegalArgumentException("nothing was measured as \"" + name + "\"; there is " + measures.keySet());
         if (measured == null) measured = measureAll();
         return measured.get(name).clone();
     }
 
-    /** Everything measured, one row a seed. */
+    /**
+     * All measurements, one row per seed. Example: {@code cluster(3, Chatter::new).seeds(1, 1_000).measure("sent", r -> r.sent()).table()}
+     */
     public Table table() {
         var columns = new LinkedHashMap<String, double[]>();
         measures.keySet().forEach(name -> columns.put(name, values(name)));
         return SweepTable.of(first, last, columns);
     }
 
-    /** A histogram of what was measured under this name; its title says so, unless a lesson says more with {@link Chart#histogram}. */
+    /**
+     * A histogram of what was measured under this name; its title says so, unless a lesson says more with {@link Chart#histogram}. Example:
+     * {@code cluster(3, Chatter::new).seeds(1, 1_000).measure("sent", r -> r.sent()).histogram("sent")}
+     */
     public Chart histogram(String name) {
         double[] values = values(name);
         int bins = (int) Math.clamp(StrictMath.ceil(StrictMath.cbrt(values.length) * 2), 5, 40);       // Rice's rule
         return Chart.histogram(name + " over " + values.length + " seeds", values, bins).x(name).y("runs").subtitle("seeds " + first + "–" + last);
     }
 
-    /** On how many seeds {@code holds} is true of the run. */
+    /**
+     * The number of seeds on which {@code holds} is true of the run, with a confidence interval. Example: {@code cluster(3,
+     * Chatter::new).seeds(1, 1_000).count("a loss", r -> r.lost() > 0)}
+     */
     public Count count(String what, Predicate<Run<N>> holds) {
         long hits = map((Elsewhere.Sent<Run<N>, Boolean>) holds::test).stream().filter(hit -> hit).count();
         return new Count(what, hits, size());
@@ -137,7 +152,8 @@ public final class Sweep<N extends Node<?>> {
 
     /**
      * For each seed, how many milliseconds pass after {@code from} until the nodes that are up satisfy {@code reached}; infinity if the run
-     * ends first. Each run stops at that point: {@code until(seconds(10)).seeds(1, 500).timeUntil(ms(400), nodes -> …)}.
+     * ends first. Each run stops at that point. Example: {@code cluster(3, Chatter::new).seeds(1, 1_000).timeUntil(ms(400), nodes ->
+     * nodes.stream().anyMatch(n -> n.leads))}
      */
     public double[] timeUntil(Duration from, Predicate<? super List<N>> reached) {
         try (var _ = Prints.leftOut("on these " + Plural.of(size(), "run"))) {
@@ -160,25 +176,37 @@ public final class Sweep<N extends Node<?>> {
         return (run.trace().end() - from.toNanos()) / 1e6;
     }
 
-    /** The run, fields included, of the first seed on which {@code holds} is true; null if there is none. */
+    /**
+     * The run, fields included, of the first seed on which {@code holds} is true; null if there is none. Example: {@code cluster(3,
+     * Chatter::new).seeds(1, 1_000).first(r -> r.lost() > 0)}
+     */
     public Run<N> first(Predicate<Run<N>> holds) {
         List<Boolean> hits = map((Elsewhere.Sent<Run<N>, Boolean>) holds::test);
         int at = hits.indexOf(true);
         return at < 0 ? null : cluster.seed(first + at).run();
     }
 
-    /** The same as {@link #first}, but empty instead of null if there is no such run. */
+    /**
+     * The same as {@link #first}, but empty instead of null if there is no such run. Example: {@code cluster(3, Chatter::new).seeds(1,
+     * 1_000).findFirst(r -> r.lost() > 0)}
+     */
     public Optional<Run<N>> findFirst(Predicate<Run<N>> holds) {
         return Optional.ofNullable(first(holds));
     }
 
-    /** The runs, fields included, of the first seeds on which {@code holds} is true, at most {@code most} of them. */
+    /**
+     * The runs, fields included, of the first seeds on which {@code holds} is true, at most {@code most} of them. Example:
+     * {@code cluster(3, Chatter::new).seeds(1, 1_000).firsts(3, r -> r.lost() > 0)}
+     */
     public List<Run<N>> firsts(int most, Predicate<Run<N>> holds) {
         List<Boolean> hits = map((Elsewhere.Sent<Run<N>, Boolean>) holds::test);
         return LongStream.range(0, hits.size()).filter(i -> hits.get((int) i)).limit(most).mapToObj(i -> cluster.seed(first + i).run()).toList();
     }
 
-    /** Of the runs on which {@code holds} is true, one with the fewest events, fields included; null if there is none. */
+    /**
+     * Of the runs on which {@code holds} is true, one with the fewest events, fields included; null if there is none. Example:
+     * {@code cluster(3, Chatter::new).seeds(1, 1_000).shortest(r -> r.lost() > 0)}
+     */
     public Run<N> shortest(Predicate<Run<N>> holds) {
         List<Long> sizes = map((Elsewhere.Sent<Run<N>, Long>) run -> holds.test(run) ? run.trace().total() : Long.MAX_VALUE);
         int at = sizes.indexOf(java.util.Collections.min(sizes));
@@ -186,7 +214,7 @@ public final class Sweep<N extends Node<?>> {
     }
 
     /**
-     * This sweep, if no run {@linkplain Run#failed fails}.
+     * This sweep, if no run {@linkplain Run#failed fails}. Example: {@code cluster(3, Chatter::new).seeds(1, 1_000).orThrow()}
      *
      * @throws Run.NodeFailure naming the first seed that does
      */
@@ -196,7 +224,8 @@ public final class Sweep<N extends Node<?>> {
     }
 
     /**
-     * The same, but a run also fails if {@code test} throws for it: {@code orThrow(run -> check(run.history(), model).orThrow())}.
+     * This sweep, if no run fails and {@code test} throws for none. Example: {@code cluster(3, Chatter::new).seeds(1, 1_000).orThrow(r ->
+     * check(r.history(), linearizable(register())).orThrow())}
      *
      * @throws Run.NodeFailure naming the first seed that fails
      */
@@ -214,9 +243,10 @@ public final class Sweep<N extends Node<?>> {
     }
 
     /**
-     * The same, and the failing run is saved in {@code folder} as a page with the cluster view, which the exception's message names.
-     * If a history fails its check, the page opens at the reply that is not allowed. It includes the nodes' source if that is known:
-     * see docs/own-protocol.md.
+     * The same, and the failing run is saved in {@code folder} as a page with the cluster view, which the exception's message names. If a
+     * history fails its check, the page opens at the reply that is not allowed. It includes the nodes' source if that is known: see
+     * docs/own-protocol.md. Example: {@code cluster(3, Chatter::new).seeds(1, 1_000).orThrow(java.nio.file.Path.of("failures"), r ->
+     * r.orThrow())}
      *
      * @throws Run.NodeFailure naming the first seed that fails
      */
@@ -225,7 +255,8 @@ public final class Sweep<N extends Node<?>> {
     }
 
     /**
-     * The same with a description of the view: {@code orThrow(folder, view -> view.colour("role"), test)}.
+     * The same with a description of the view. Example: {@code cluster(3, Chatter::new).seeds(1,
+     * 1_000).orThrow(java.nio.file.Path.of("failures"), view -> view.colour("leads"), r -> r.orThrow())}
      *
      * @throws Run.NodeFailure naming the first seed that fails
      */
@@ -240,8 +271,8 @@ public final class Sweep<N extends Node<?>> {
     }
 
     /**
-     * Runs each seed twice in this JVM and compares all events, including the contents of messages, timers and log lines. This cannot
-     * reveal what differs only between JVMs, such as the order of a {@code Set.of}: for that, compare strict digests from two JVMs.
+     * Runs each seed twice in this JVM, and names the first event that differs. {@link Repeatability} says what that can and cannot reveal.
+     * Example: {@code cluster(3, Chatter::new).seeds(1, 1_000).repeatable().orThrow()}
      *
      * @throws Run.NodeFailure          if a handler fails in the same way in both runs
      * @throws IllegalArgumentException if a message or timer holds a library's value whose content cannot be read
@@ -252,7 +283,7 @@ public final class Sweep<N extends Node<?>> {
     }
 
     /**
-     * {@code f} of every run, by seed.
+     * {@code f} of every run, by seed. Example: {@code cluster(3, Chatter::new).seeds(1, 1_000).map(r -> r.sent())}
      *
      * @throws Run.NodeFailure if a node fails, unless the sweep is {@link #includingFailures}. It names the first such seed, and says
      *                         how many of the first 1,000 runs fail

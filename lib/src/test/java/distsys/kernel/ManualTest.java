@@ -1,6 +1,7 @@
 package distsys.kernel;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.Cluster;
@@ -16,7 +17,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Parameter;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,11 +25,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
@@ -36,11 +37,11 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("The reference in docs/cluster.md and docs/node.md")
+@DisplayName("The reference in Javadoc, docs/cluster.md and docs/node.md")
 class ManualTest {
 
     private static final Path PAGE = Path.of("../docs/cluster.md"), NODE_PAGE = Path.of("../docs/node.md");
-    private static final Pattern ROW = Pattern.compile("\\| (cluster|run|seeds|(?=`))(.*) \\|");
+    private static final Pattern ROW = Pattern.compile("\\| (`.*) \\|");
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
     /** A notebook in which the page's calls could stand. */
     private static final String CHATTER = """
@@ -60,31 +61,38 @@ class ManualTest {
             """;
 
     /** Whole expressions only: of a name such as {@code start()}, or a file's, no cell is made. */
-    private static List<String> calls(boolean inNode) throws IOException {
+    private static List<String> calls(Path page) throws IOException {
         var all = new ArrayList<String>();
-        for (String line : Files.readAllLines(inNode ? NODE_PAGE : PAGE)) {
+        for (String line : Files.readAllLines(page)) {
             Matcher row = ROW.matcher(line);
-            if (!row.matches() || row.group(1).isEmpty() != inNode) continue;
-            for (Matcher code = CODE.matcher(row.group(2)); code.find(); ) {
+            if (!row.matches()) continue;
+            for (Matcher code = CODE.matcher(row.group(1)); code.find(); ) {
                 String call = code.group(1);
-                if (call.endsWith(")") && !call.contains("…")) all.add(Manual.whole(row.group(1), call));
+                if (call.endsWith(")") && !call.contains("…")) all.add(call.startsWith(".") ? "cluster(3, Chatter::new)" + call : call);
             }
         }
         return all;
     }
 
-    @Test @DisplayName("names every method that a learner can call on a cluster, a run and many seeds")
-    void complete() throws IOException {
-        String page = Files.readString(PAGE);
-        var missing = new TreeSet<String>();
+    /** What Shift-Tab shows for each public method of a cluster, a run and many seeds. */
+    private static Map<String, String> examples() {
+        var all = new TreeMap<String, String>();
         for (Class<?> type : List.of(Cluster.class, Run.class, Sweep.class)) {
+            List<Described> documented = Manual.type(type.getName(), List.of());
             for (Method m : type.getDeclaredMethods()) {
                 if (!Modifier.isPublic(m.getModifiers()) || m.isSynthetic() || m.getName().equals("toString")) continue;
-                boolean named = Pattern.compile("\\b" + m.getName() + "\\(").matcher(page).find();
-                if (!named) missing.add(type.getSimpleName() + "." + m.getName());
+                List<String> names = Arrays.stream(m.getParameters()).map(Parameter::getName).toList();
+                Described found = documented.stream().filter(d -> d.name().equals(m.getName()) && names.equals(d.parameters()))
+                        .findFirst().orElseThrow();
+                all.put(type.getSimpleName() + "." + m.getName() + names, Manual.example(found));
             }
         }
-        assertEquals(Set.of(), missing);
+        return all;
+    }
+
+    @Test @DisplayName("has an example for every method that a learner can call on a cluster, a run and many seeds")
+    void complete() {
+        assertEquals(List.of(), examples().entrySet().stream().filter(one -> one.getValue().isEmpty()).map(Map.Entry::getKey).toList());
     }
 
     @Test @DisplayName("names every method of a node, of its disk and of its random numbers")
@@ -99,21 +107,19 @@ class ManualTest {
         });
     }
 
-    @Test @DisplayName("lists every fault with its parameters")
-    void faults() throws IOException {
-        String page = Files.readString(PAGE);
+    @Test @DisplayName("describes every fault")
+    void faults() {
         for (Class<?> fault : Fault.class.getPermittedSubclasses()) {
-            String signature = Arrays.stream(fault.getRecordComponents()).map(RecordComponent::getName)
-                    .collect(Collectors.joining(", ", "`" + fault.getSimpleName() + "(", ")`"));
-            assertTrue(page.contains(signature), signature);
+            assertNotEquals("", Manual.type(fault.getCanonicalName(), List.of()).getFirst().sentence(), fault.getSimpleName());
         }
     }
 
     @Test @DisplayName("shows calls that compile")
     void compiles(@TempDir Path folder) throws IOException {
-        String cells = calls(false).stream().map(c -> "show(" + c + ");").collect(Collectors.joining("\n"));
-        String handler = calls(true).stream().map(c -> c + ";").collect(Collectors.joining("\n"));
-        assertTrue(cells.lines().count() > 60 && handler.lines().count() > 15, "the page's rows are not found");
+        String cells = Stream.concat(examples().values().stream(), calls(PAGE).stream()).map(c -> "show(" + c + ");")
+                .collect(Collectors.joining("\n"));
+        String handler = calls(NODE_PAGE).stream().map(c -> c + ";").collect(Collectors.joining("\n"));
+        assertTrue(calls(PAGE).size() > 15 && handler.lines().count() > 15, "the page's rows are not found");
         String source = String.join("\n", Imports.lines()) + "\n" + CHATTER.replaceFirst("EXAMPLES", Matcher.quoteReplacement(handler))
                 .replaceFirst("EXAMPLES", Matcher.quoteReplacement(cells)).replace("Refused.class", "Chatter.Refused.class");
         var file = new SimpleJavaFileObject(URI.create("string:///Page.java"), JavaFileObject.Kind.SOURCE) {

@@ -9,8 +9,15 @@ import distsys.trace.hidden.DigestedLine;
 import distsys.trace.hidden.Unmarked;
 
 /**
- * Lets any node record operations for {@code run.history()}, as a client script does with its calls. Each invocation and each result is
- * a line in the node's log, so it shows in pictures and is saved with the run.
+ * Lets any node record operations for {@code run.history()}, as a client script does with its calls. Each invocation and each result is a
+ * line in the node's log, so it shows in pictures and is saved with the run.
+ *
+ * <p>Calls may overlap. Each goes to the first of the processes {@code ann}, {@code ann#2}, {@code ann#3}, … that has no open call.
+ * Linearizability ignores these names, but sequential consistency and session guarantees treat each as a separate client.
+ *
+ * <p>A record of yours counts as a reply, and is unwrapped. If the value itself is a record, wrap it: {@code call.ok(new Value(point))}.
+ * The log lines look like {@code history#1 invoke Read}, so don't start your own with {@code history#}. Operations are for simulated and
+ * live runs; in the explorer, use scripts.
  */
 public final class Operations {
 

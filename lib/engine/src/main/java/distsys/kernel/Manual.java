@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -14,22 +13,13 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * What can be looked up about the library from a cell. Its jar carries its sources, for what they document, and
- * {@code docs/cluster.md}, whose tables have an example for each call.
- */
+/** What can be looked up about the library from a cell. Its jar carries its sources, for what they document. */
 final class Manual {
 
-    private static final String SOURCES = "/META-INF/sources/", PAGE = "/META-INF/docs/cluster.md";
-    private static final Pattern CODE = Pattern.compile("`([^`]+)`");
-    /** What the first column of a row in the page says, and whose methods stand there. */
-    private static final Map<String, String> OWNERS = Map.of("cluster", "Cluster", "run", "Run", "seeds", "Sweep");
+    private static final String SOURCES = "/META-INF/sources/";
+    private static final List<String> WITH_EXAMPLES = List.of("distsys.Cluster", "distsys.Run", "distsys.Sweep");
 
     private static final Map<String, List<Described>> READ = new HashMap<>();      // by file
-    private static List<Example> examples;
-
-    /** A call that the page shows. */
-    private record Example(String owner, String code) {}
 
     private Manual() {}
 
@@ -63,37 +53,13 @@ final class Manual {
     static String example(Described d) {
         if (d.name().isEmpty() || d.isField()) return "";
         Pattern call = Pattern.compile("(?<!\\w)" + Pattern.quote(d.name()) + "\\(");
-        for (Example e : examples()) if (e.owner.equals(d.type()) && call.matcher(e.code).find()) return e.code;
+        for (String code : d.code()) if (d.comment().contains("Example: " + code) && call.matcher(code).find()) return code;
         for (String code : d.code()) if (call.matcher(code).find()) return code;
-        // The functions of cells stand in the examples of what they are given to: uniform(…) in that of latency.
+        // The functions of cells appear in the examples of what they are given to: uniform(…) in that of latency.
         if (!d.type().equals("Lab")) return "";
-        return examples().stream().map(Example::code).filter(code -> call.matcher(code).find())
+        return WITH_EXAMPLES.stream().flatMap(name -> file(name).stream()).filter(other -> !other.isClass())
+                .flatMap(other -> other.code().stream()).filter(code -> call.matcher(code).find())
                 .min(comparingInt(String::length)).orElse("");
-    }
-
-    private static synchronized List<Example> examples() {
-        if (examples != null) return examples;
-        var all = new ArrayList<Example>();
-        String page = resource(PAGE);
-        for (String line : page == null ? List.<String>of() : page.lines().toList()) {
-            String[] cells = line.split("\\|");
-            if (cells.length < 4 || !OWNERS.containsKey(cells[1].strip())) continue;
-            String owner = cells[1].strip();
-            for (String column : List.of(cells[2], cells[3])) {
-                CODE.matcher(column).results().forEach(code -> all.add(new Example(OWNERS.get(owner), whole(owner, code.group(1)))));
-            }
-        }
-        examples = List.copyOf(all);
-        return examples;
-    }
-
-    /** The page leaves out what all calls of a kind begin with. */
-    static String whole(String owner, String call) {
-        return !call.startsWith(".") ? call : switch (owner) {
-            case "run" -> "run" + call;
-            case "seeds" -> "cluster(3, Chatter::new).seeds(1, 1_000)" + call;
-            default -> "cluster(3, Chatter::new)" + call;
-        };
     }
 
     private static String resource(String path) {

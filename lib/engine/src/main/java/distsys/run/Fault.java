@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Something that goes wrong at a set time: plain data, so that a plan of faults can be written by hand, drawn by a seed, kept in a
- * file, replayed and shrunk. {@code until} null means for ever. Nodes are named by index.
+ * Something that goes wrong at a set time. It is plain data, so a plan of faults can be written by hand, drawn by a seed, kept in a file,
+ * replayed and shrunk. Nodes are given by index, and groups as lists. If {@code until} is null, the fault never ends; a clog, a pause and a
+ * strobe must end.
  */
 public sealed interface Fault {
 
