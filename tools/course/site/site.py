@@ -20,7 +20,7 @@ from ..base.steps import Step, digest, ensure
 from ..content import contents, contract, worked
 from ..install import editor, jdk, library, own_checks, packages
 from ..teaching import leaks
-from . import site_front, site_levels, site_review, tab
+from . import site_front, site_javadoc, site_levels, site_review, tab
 
 HOME = STATE / "site"
 PYTHON = HOME / "bin" / "python"
@@ -116,6 +116,8 @@ def write(folder: Path, url: str) -> int:
     # https://pagefind.app/docs/installation/, "Running via Python"
     must([PYTHON, "-m", "pagefind", "--site", folder], "site-search", "the site's search index could not be built", telling=("rror",))
     count = len(list(folder.rglob("*.html")))
+    if OURS:  # after the index, since it has a search of its own
+        shutil.copytree(site_javadoc.BUILT, folder / site_javadoc.PLACE)
     tab.write(PYTHON, folder)
     put(site_review.files(), folder)
     (folder / tab.PLACE / "stages.json").write_text(json.dumps(contract.offered_in(library.exercises(library.JAR))), encoding="utf-8")
@@ -147,7 +149,7 @@ def main(arguments: list[str]) -> int:
     solved = solved_exercises() if given.with_solutions else []
     if not (java := jdk.find()).tested:  # its classes are packed for natives that were written for ours
         progress(f"  warning: {jdk.untested(java)}; {jdk.remedy_for_untested()}.")
-    ensure([STEP, *tab.STEPS, editor.STEP, *[site_front.STEP, site_levels.STEP] * OURS])
+    ensure([STEP, *tab.STEPS, editor.STEP, *[site_front.STEP, site_levels.STEP, site_javadoc.STEP] * OURS])
     progress("writing the pages …")
     with tempfile.TemporaryDirectory() as draft:
         count = write(Path(draft), url)

@@ -23,6 +23,7 @@ from ..base.text_files import read_text
 from ..content import contents, routes, syllabus, titles
 from ..content.lessons import number_of
 from ..content.site_text import Prose, listing, slug
+from . import site_commands, site_javadoc
 from .site_cells import FURTHER, cells, output, written_exercise
 from .site_incident import arranged
 from .site_routes import Entry, RouteView
@@ -208,6 +209,8 @@ class Site:
 
     def body(self, file: Path, prose: Prose) -> str:
         text = read_text(self.source(file))
+        if file == site_commands.PAGE and not self.lender:
+            text += site_commands.markdown()
         if file.suffix == ".md":
             return f'<div class="prose">{prose.html(text)}</div>'
         if file.suffix == ".ipynb":
@@ -231,6 +234,10 @@ class Site:
             is_ours = self.lender and ((self.lender / file).exists() or in_manual)
             if not (self.root / file).exists() and not is_ours:
                 raise Failure(f"site: {start} has a link to {parts.path}, which does not exist.")
+            if parts.fragment == site_javadoc.FRAGMENT:
+                if not self.lender:
+                    return escape(quote(os.path.relpath(site_javadoc.page_of(file, start), place_of(start).parent)))
+                parts = parts._replace(fragment="")  # an instructor's site shows the source, which has the same text
             if not self.source(file).is_file() or not any(map(file.is_relative_to, PUBLIC)):
                 return None
             if in_manual and file.parts[0] in SHARED and (self.root / file).exists() and file != GLOSSARY:

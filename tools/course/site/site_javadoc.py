@@ -1,0 +1,62 @@
+"""The Javadoc of the public API, as a part of the site."""
+
+import shutil
+import tempfile
+from functools import cache
+from pathlib import Path
+
+from ..base.failure import Failure
+from ..base.paths import LIBRARY, MODULES, ROOT, STATE
+from ..base.process import must
+from ..base.steps import Step, digest
+from ..install import jdk, kernel, library
+
+BUILT = STATE / "javadoc"
+PLACE = Path("api")  # in the site
+FRAGMENT = "javadoc"  # a link to a source file that ends in #javadoc leads to the file's Javadoc
+PROMISED = LIBRARY / "src" / "test" / "api"  # a file per package; its unindented lines are types
+FOLDERS = [module / "src" / "main" / "java" for module in MODULES]
+GROUPS = {"What cells and tests call": "*", "The course's protocols": "distsys.algo.*"}
+
+
+@cache
+def sources() -> dict[Path, Path]:
+    """The files of the promised types and their packages, each with its page."""
+    found = {}
+    for listed in sorted(PROMISED.glob("*.txt")):
+        package = Path(*listed.stem.split("."))
+        lines = listed.read_text(encoding="utf-8").splitlines()
+        types = {line.split(".")[0] for line in lines if line[:1].isalpha()}
+        for name in sorted({*types, "package-info"}):
+            files = (folder / package / f"{name}.java" for folder in FOLDERS)
+            if file := next(filter(Path.is_file, files), None):
+                found[file] = package / f"{name.replace('package-info', 'package-summary')}.html"
+    return found
+
+
+def page_of(file: Path, start: Path) -> Path:
+    """Its place in the site. `start` links to it; both are relative to the course's folder."""
+    if ROOT / file not in sources():
+        raise Failure(f"site: {start} links to the Javadoc of {file.name}, which is not part of "
+                      f"the public API; leave out #{FRAGMENT}.")
+    return PLACE / sources()[ROOT / file]
+
+
+def write() -> None:
+    """https://docs.oracle.com/en/java/javase/25/docs/specs/man/javadoc.html"""
+    shutil.rmtree(BUILT, ignore_errors=True)
+    jars = ":".join(map(str, [library.JAR, kernel.jjava(), *sorted(library.JARS.glob("*.jar"))]))
+    groups = [word for title, packages in GROUPS.items() for word in ("-group", title, packages)]
+    title = "Distributed Systems, Live"
+    with tempfile.TemporaryDirectory() as nowhere:
+        # Without a source path of its own, javadoc looks for sources in the jars.
+        must([jdk.find().java.with_name("javadoc"), f"-J{jdk.SHORT_LIVED}", "-d", BUILT, "-quiet",
+              "-Xdoclint:none", "-notimestamp", "-nohelp", "-notree", "--no-fonts",
+              "-encoding", "UTF-8", "-windowtitle", title, "-doctitle", title, *groups,
+              "-header", '<a href="{@docRoot}/../docs/index.html">The manual</a>',
+              "-sourcepath", nowhere, "-classpath", jars, *sources()],
+             "site-javadoc", "site: the Javadoc could not be written", telling=("error",))
+
+
+STEP = Step("site-javadoc", "writing the Javadoc", lambda: digest(sources(), Path(__file__)),
+            (BUILT / "index.html").exists, write)
