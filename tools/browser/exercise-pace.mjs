@@ -1,4 +1,10 @@
 // A benchmark: from Shift-Enter after an edit to a stage's verdict, in JupyterLab and in a warm tab, taking turns. See docs/jupyterlab.md.
+//
+//     COURSE_SITE=target/site node tools/browser/exercise-pace.mjs
+//
+// It times seven edits of stage 2, up to the painted verdict. The manual has JupyterLab's median
+// for lab 46. On the same machine a tab took 1,202 ms, and lesson 41 took 485 ms in JupyterLab and
+// 549 ms in a tab.
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';

@@ -1,4 +1,8 @@
 // A benchmark of where learners wait, for several commits in turn: node tools/browser/waits-pace.mjs HEAD OLDER. See docs/jupyterlab.md.
+//
+// Each commit gets a fresh clone. It times `./course lab` up to lesson 00's first picture, both as
+// a preview and as computed (three runs). Then it times a kernel restart up to the verdict on part
+// A of lab 46 (nine runs); the largest part of that is the check's search for unsafe runs.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium, expect } from '@playwright/test';

@@ -12,7 +12,7 @@ export const OWN_PAGE = { lesson: '60-lab-kv', file: 'my-store.html', title: 'on
 
 const read = (...path) => readFileSync(join(...path), 'utf8');
 
-/** The fields are in docs/progress.md. */
+/** `./course progress --help` lists the fields. */
 export const progressOn = (desk) =>
   JSON.parse(execFileSync(join(root, 'course'), ['progress', '--json'], { env: { ...process.env, DISTSYS_DESK: desk } }));
 

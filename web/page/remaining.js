@@ -2,7 +2,7 @@
 import { element } from './element.js';
 import { exerciseTitle } from './titles.js';
 
-/** The link for one of the `remaining` of docs/progress.md. */
+/** The link for one of the `remaining` that `./course progress --help` describes. */
 function linkTo({ kind, name }, exercises) {
   const place = document.querySelector(`[data-question="${CSS.escape(name)}"]`);
   const href = place ? `#${place.closest('.cell').id}` : document.querySelector('a.notebook').href;

@@ -18,7 +18,7 @@ function stageList(stages) {
 
 /**
  * Draws the card around the link or button that `place` already has, which so keeps the focus.
- * `exercise` is one of a lesson's `exercises` in `./course progress --json`: docs/progress.md.
+ * `exercise` is one of a lesson's `exercises` in `./course progress --json`: see its `--help`.
  */
 export function drawCard(place, exercise) {
   const where = whereIn(exercise), title = exerciseTitle(exercise);

@@ -1,5 +1,6 @@
 """./course review: the questions and problems that are due today. See docs/progress.md."""
 
+import argparse
 import json
 from collections.abc import Collection, Sequence
 from datetime import date
@@ -15,9 +16,28 @@ from ..content.contents import Lesson
 from ..content.practice import Item
 from . import progress, schedule
 
+HELP = """\
+To answer them, click Review in JupyterLab's course panel. It needs no Java.
+
+What you have missed comes first. A generated problem returns in another
+version, and a wrong guess as a multiple-choice question. You mark a self-test
+yourself. Self-tests come from a lesson's core, or from "Going further" if the
+core has none. Whenever you work on a lesson, its new questions wait until the
+next day.
+
+"Ask me more" also draws on today's lessons, the problems of unfinished
+lessons, and other versions of the problems that you missed.
+
+With --json, each question has an id, its lesson and that lesson's title, the
+question and answer as text, and whether you missed it last time (missed).
+A guess also has its context, its options and the right one (right).
+The format of problem is internal."""
+
 
 def parser() -> Parser:
     parser = Parser("review", "list today's questions about earlier lessons, starting with those that you missed")
+    parser.epilog = HELP
+    parser.formatter_class = argparse.RawDescriptionHelpFormatter
     parser.add_argument("--json", action="store_true", help="print them with their answers as JSON")
     return parser
 

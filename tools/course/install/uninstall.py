@@ -1,5 +1,6 @@
 """./course uninstall: undoes set-up. The desk, runs in store/ and gradebooks are the user's, and stay."""
 
+import argparse
 import shutil
 from pathlib import Path
 
@@ -9,6 +10,15 @@ from ..base.paths import COMMAND, DESK, INSTALLED, LIBRARY, OURS, ROOT, STATE, W
 from ..base.say import result
 from ..base.servers import FORMGRADER_NOTES, noted_servers
 from . import artifact, environment, extension, jupyter_settings, kernel, user_kernel, wheel_library
+
+HELP = """\
+Third-party jars stay in ~/.m2, because other projects may use them.
+In a course of your own, only that course's .course/ is removed.
+
+After setup --in-place, the kernel, the JupyterLab extension and the course's
+Jupyter settings are also taken out of that Python. Its packages and other
+settings stay. A setting that set-up replaced, such as your own
+extension_manager, does not come back."""
 
 
 def ours() -> list[Path]:
@@ -38,8 +48,12 @@ def remove(places: list[Path]) -> int:
 
 
 def parser() -> Parser:
-    return Parser("uninstall", f"remove everything that set-up has installed, including what programs built with {COMMAND} node need; "
-                               "your desk, runs and gradebooks stay")
+    parser = Parser("uninstall", "remove everything that set-up has installed, including what\n"
+                                 f"programs built with {COMMAND} node need; "
+                                 "your desk, runs and gradebooks stay")
+    parser.epilog = HELP
+    parser.formatter_class = argparse.RawDescriptionHelpFormatter
+    return parser
 
 
 def main(arguments: list[str]) -> int:

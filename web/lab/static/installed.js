@@ -1,4 +1,5 @@
 // What the extension adds where the course is installed on the server.
+// JupyterLite loads the extension too, but without this module.
 import { saveEdits } from './autosave.js';
 import { addCoursePanel } from './course-panel.js';
 import { Course } from './course.js';

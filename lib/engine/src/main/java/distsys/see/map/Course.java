@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What {@code ./course progress --json} says; docs/progress.md describes each field. */
+/** What {@code ./course progress --json} says; its {@code --help} describes each field. */
 public record Course(Place where, Place next, List<Lesson> lessons, Route route) {
 
     /** {@code route} is null if the course declares none. */
