@@ -28,6 +28,23 @@ import java.util.stream.Stream;
  * <p>Showing a level searches all of its positions, once. It throws an {@link IllegalArgumentException} if there are over 100,000, if the
  * model uses what the board lacks, or if the search contradicts the author.
  *
+ * <p><b>Limits.</b> A level has at most five nodes and 40 messages in flight, and its output must
+ * fit into 200 KB. Hints are quick up to about 30,000 positions. {@link #conversations()} and
+ * {@link #rounds()} shrink a model. Any message can be lost. A crashed node restarts immediately,
+ * so {@code crashes(n)} needs {@code restarts(n)}.
+ *
+ * <p>The board has no clocks, FIFO links, monitors, {@code client(…)} scripts, random choices or
+ * claims about messages. It also refuses {@code settling()}, {@code commands(…)},
+ * {@code duplicating()}, {@code within(…)} and {@code depth(…)}.
+ *
+ * <p><b>An impossible level</b> gets {@link #reasons} and then {@link #impossible}. Without them,
+ * and without a {@link #moral}, one click solves it. Give your other levels reasons too, or players
+ * can tell the two kinds apart.
+ *
+ * <p><b>The code</b> beside the board is the source of the nodes' classes, with the changes from
+ * the {@link #original} marked. A method lights up when it takes the message's type as a parameter,
+ * and a {@code case} when it begins with that type's simple name.
+ *
  * @param <N> the class of the nodes
  */
 public final class GameLevel<N extends Node<?>> extends Copyable<GameLevel<N>> implements Shown {

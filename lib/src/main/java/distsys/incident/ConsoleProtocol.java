@@ -13,7 +13,20 @@ import distsys.outage.Tally;
 import distsys.outage.Timetable;
 import java.util.List;
 
-/** Answers the console's script. The questions are listed in docs/incidents.md. */
+/**
+ * Answers the console's script, a live element in the engine's {@code see/room/} resources. Its
+ * questions say {@code who} is on call.
+ *
+ * <ul>
+ * <li>The hello, an empty question, gets the alert, the actions and the possible diagnoses. It also
+ *     gets the {@code saved} shifts for the pager, or else the {@code state}.
+ * <li>{@code open}, and {@code act} or {@code diagnose} with the number of actions {@code seen},
+ *     get a {@code refusal}, which is empty if it was done. They also get the {@code state}:
+ *     charts, health, changes, actions, the last action's {@code failure} and any verdict.
+ * <li>{@code look}, for {@code logs}, {@code traces}, {@code map} or {@code saved}, gets what was
+ *     {@code found}. These are separate, so that an action need not wait for them.
+ * </ul>
+ */
 record ConsoleProtocol(Room room) {
 
     private static final int HEALTHY_PERCENT = 95;

@@ -53,7 +53,10 @@ record Evidence(Briefing briefing, Shift shift, Site<?> site) {
         return site.log();
     }
 
-    /** What a node logged if it did not carry out the latest action; otherwise empty. docs/incidents.md gives the wording. */
+    /**
+     * What a node logged if it did not carry out the latest action; otherwise empty. The comment of
+     * the package {@code distsys.outage} gives the wording.
+     */
     String actionFailure() {
         if (shift.actions().isEmpty()) return "";
         long taken = 1_000L * (shift.now() - Timetable.STEP);

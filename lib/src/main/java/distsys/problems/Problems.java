@@ -3,7 +3,26 @@ package distsys.problems;
 import distsys.see.Shown;
 import java.util.List;
 
-/** Generated practice problems, which mark the learner's answer and explain a wrong one. */
+/**
+ * Generated practice problems, which mark the learner's answer and explain a wrong one.
+ *
+ * <p>These are the ids of their kinds, by unit of the main route:
+ * <ol>
+ * <li>{@code retries}, {@code timeouts}, {@code clock-offset}, {@code stamps}, {@code variants-1}
+ * <li>{@code failover}, {@code gfs-read}, {@code gfs-run}, {@code map-reduce}, {@code skew},
+ *     {@code variants-2}
+ * <li>{@code gossip-rounds}, {@code swim}, {@code counter-merge}, {@code miscount},
+ *     {@code variants-3}
+ * <li>{@code two-phase}, {@code who-wins}, {@code log-repair}, {@code logs-arise}, {@code log-run},
+ *     {@code broken-raft}, {@code flp}, {@code paxos}, {@code variants-4}
+ * <li>{@code register-read}, {@code cap}, {@code quorum-read}, {@code sloppy-run},
+ *     {@code siblings}, {@code isolation}, {@code spanner}, {@code variants-5}
+ * </ol>
+ *
+ * <p>The {@code variants} are a unit's six or eight proposed changes. The versions of
+ * {@code failover} and {@code broken-raft} share a few flaws. Asking which logs can arise, and
+ * which entries are safe, is an idea from the quiz in Diego Ongaro's Raft user study.
+ */
 public final class Problems {
 
     /** An output carries them all, so that "Another one" needs no kernel. */
@@ -18,6 +37,8 @@ public final class Problems {
 
     /**
      * Twelve versions of one kind of problem, or all of a unit's proposed changes. The same seed gives the same ones.
+     * If a kind has several forms, as {@code spanner} does, they take turns, and the seed picks the
+     * first.
      *
      * @throws IllegalArgumentException if no kind has this id
      */
