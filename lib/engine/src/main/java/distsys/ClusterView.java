@@ -33,9 +33,45 @@ import java.util.stream.Stream;
  * architecture diagram. It needs no description, because it guesses one from the nodes' fields; each method replaces a guess and gives a
  * new view: {@code run.view().colour("role").badge("term {term}").row("voted for", "votedFor")}.
  *
- * <p>Values are written as templates, and messages are chosen by patterns such as {@code "Vote granted=true"}; docs/view.md has both. A
- * method throws {@link IllegalArgumentException}, with one sentence, if it is given a misspelled field, message or node. A view has room
- * for 100 nodes, and for cards up to 12.
+ * <p>Nodes are given by name, or by the name of their class. A method throws
+ * {@link IllegalArgumentException}, with one sentence, if it is given a misspelled field, message
+ * or node.
+ *
+ * <p><b>Guesses.</b> An enum or a flag gives a node its colour, a term or ballot is the badge, a
+ * growing list is the log, and up to four fields that change are the table. A record gets a line
+ * for each of its fields, such as {@code attempt.ticket}, as long as six lines are enough. A
+ * message that a timer repeats to no effect is {@linkplain #routine routine}.
+ *
+ * <p><b>A pattern</b> chooses messages or timers by their type, followed by any text that they must
+ * contain: {@code "Vote granted=true"}, or {@code "AppendEntries entries=[]"}.
+ *
+ * <p><b>A template</b> is a field's name, or words with fields in braces. On a card the fields are
+ * the node's, and in a label or a note they are the message's.
+ *
+ * <ul>
+ *   <li><code>{vote.ballot.round}</code> is a part of a record, or the value for a key of a map.
+ *   <li><code>{disk.vote}</code> is what the disk holds under the key {@code vote}. It is framed
+ *       with dashes until it has been synced.
+ *   <li><code>{log.size}</code>, <code>{log.first}</code> and <code>{log.last}</code> are the size
+ *       and the ends of a collection.
+ *   <li><code>{beliefs.keys}</code> are a map's keys, and <code>{beliefs.keys(DEAD)}</code> are
+ *       those whose value contains {@code DEAD}.
+ *   <li><code>{prepared?ready}</code> writes a word in place of the value. In
+ *       <code>{commit?commit:abort}</code>, the second word is for {@code false}.
+ *   <li><code>{leader} | no leader</code> is the first alternative in which no value is null or
+ *       empty.
+ * </ul>
+ *
+ * <p><b>The diagram</b> shows the {@link #request} that you name. Otherwise it shows what led to a
+ * violation, or else the beginning of the run, which is the first request if a client speaks first.
+ * If that would miss the first mark, it shows what led to the mark. If it would miss the first
+ * crash, pause or partition, it starts there. A partition is drawn unless it began after one of the
+ * arrows crossed it. On a phone, more than three arrows have only their numbers. Readers who prefer
+ * reduced motion get the diagram in place of the animation.
+ *
+ * <p><b>Limits.</b> A view has room for 100 nodes, and for cards up to 12. It shows as many events
+ * as fit into an output, and never more than 20,000. A trace that was saved without its details has
+ * rings only for the timers that fired.
  */
 public final class ClusterView extends Copyable<ClusterView> implements Shown {
 
@@ -242,7 +278,10 @@ public final class ClusterView extends Copyable<ClusterView> implements Shown {
         return request(messages, 1);
     }
 
-    /** The same for a later one, counted from 1; -1 for the last. A broadcast counts once. */
+    /**
+     * The same for a later one, counted from 1; -1 for the last. A broadcast counts once. Requests
+     * are counted within the part of the run that is shown.
+     */
     public ClusterView request(String messages, int which) {
         if (which < 1 && which != -1) throw new IllegalArgumentException("requests are counted from 1, and -1 is the last; got " + which);
         return with(v -> {

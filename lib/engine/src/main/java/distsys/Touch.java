@@ -25,6 +25,19 @@ import java.util.function.UnaryOperator;
  * program again with the same seed, and the picture shows what differs. Without a kernel it is the ordinary diagram. Each method gives a
  * new one: {@code run.touch().check("all or nothing", r -> !torn(r.nodes()))}.
  *
+ * <p>Each change makes a branch, which the reader can name and return to. A run can have up to 50
+ * changes. A change remembers its message as "the second {@code Vote} from bankB to shop", so it
+ * stays with that message when other changes renumber the events. If a sender crashes in the middle
+ * of a handler that had more to send or sync, it loses the writes that it has not synced.
+ *
+ * <p>A changed run that does not end is stopped after twice as many deliveries and timers as the
+ * original had, or after 500 if that is more.
+ *
+ * <p>In an {@linkplain Exploration#touch explorer's counterexample}, a step counts as one
+ * millisecond. Each message and timer takes as many steps as it did there, and a new message takes
+ * one. Whatever was still pending at the end comes afterwards, and so do new timers. Such a run is
+ * stopped after twice the counterexample's length plus 60 events.
+ *
  * @param <N> the class of the run's nodes
  */
 public final class Touch<N extends Node<?>> extends Copyable<Touch<N>> implements Shown {
@@ -71,7 +84,10 @@ public final class Touch<N extends Node<?>> extends Copyable<Touch<N>> implement
         });
     }
 
-    /** Leaves messages and timers of these types out of the picture, such as {@code "Heartbeat"}. They still happen. */
+    /**
+     * Leaves messages and timers of these types out of the picture, such as {@code "Heartbeat"}.
+     * They still happen. {@code "LogLine"} hides what nodes say.
+     */
     public Touch<N> hide(String... types) {
         var all = new TreeSet<>(hidden);
         all.addAll(List.of(types));

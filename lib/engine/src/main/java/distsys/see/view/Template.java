@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 
 /**
  * Words with values in them: {@code term {currentTerm}}. A template is empty if one of its values is missing, and then the next
- * alternative behind a {@code |} is tried. docs/view.md lists what may stand in the braces.
+ * alternative behind a {@code |} is tried. {@code ClusterView} documents the syntax.
  */
 public final class Template {
 

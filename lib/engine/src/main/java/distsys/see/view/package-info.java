@@ -11,5 +11,10 @@
  *   <li>the architecture diagram: {@code Request} numbers the messages, {@code Boxes} and {@code Arrows} place them, and
  *       {@code Architecture} draws.
  * </ul>
+ *
+ * <p>The pace follows causes, not the clock: every message flies long enough to be read, and idle
+ * time passes quickly. {@code Film} sends finished pieces of SVG for one wide and one narrow stage.
+ * The rest of the script is in {@code live/film.js}, {@code stage.js} and {@code inspector.js}, and
+ * {@code touch/view.js} asks the kernel for the film of a changed run.
  */
 package distsys.see.view;
