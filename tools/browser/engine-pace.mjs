@@ -1,5 +1,5 @@
 // A benchmark: a sweep and an exploration of a cell's class in the tab's JVM, on this site and on an earlier build, taking turns.
-// The argument is the folder of the earlier site. See docs/tab.md.
+// The argument is the folder of the earlier site.
 import { chromium } from '@playwright/test';
 import { median } from './median.mjs';
 import { serve } from './servers.mjs';

@@ -50,6 +50,8 @@ function obstacleTo(element) {
 /**
  * Waits until an element is in the viewport, and neither cut off nor covered. `toBeVisible` accepts one at y = -10000.
  * It does not scroll, and it cannot see what is inert or has `pointer-events: none`.
+ * Playwright may scroll a click's target to any edge, so after a click either the product or the
+ * test must scroll to what should be seen.
  */
 export async function expectSeen(locator) {
   await expect(locator).toBeVisible();

@@ -1,4 +1,4 @@
-// A benchmark: how long does a reader wait for each cell of lesson 00, in JupyterLab and in the site's notebook? See docs/tab.md.
+// A benchmark: how long does a reader wait for each cell of lesson 00, in JupyterLab and in the site's notebook?
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';

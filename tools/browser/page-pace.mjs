@@ -1,6 +1,16 @@
 // A benchmark: how long does a reader wait on the site's pages? Medians of five, each in a new profile. docs/site.md has the results.
 // It also understands the first release's pages. With COURSE_FIREFOX, it measures that browser through Puppeteer: see firefox.mjs.
 // Arguments choose among "front", "click", "first", "verdict", "unedited" and "edited".
+//
+//     ./course site target/site
+//     npm ci --prefix tools/browser
+//     COURSE_SITE=target/site node tools/browser/page-pace.mjs
+//
+// Further results, in Chromium. On two cores of a 2 GHz Xeon, an edited cell gives its result after
+// 0.9 s once Java is warm: the median of lesson 00's first eleven cells, in one pass. On two cores
+// of an AMD EPYC, the front page moves after 0.23 s. A click on "Crash the leader" changes the
+// picture in 30 ms, or in 61 ms in the very first frame. Before the first click, that page
+// downloads 206 KB with gzip, as site/front.spec.mjs prints.
 import { chromium } from '@playwright/test';
 import puppeteer from 'puppeteer-core';
 import { serve } from './servers.mjs';

@@ -1,4 +1,5 @@
 // The page's planner, for tests in Node. It imports its grammar from editor/, so it is loaded from a folder that is laid out like a site's.
+// `./course test` and `./course site` download that grammar to .course/tab/editor/.
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';

@@ -1,6 +1,20 @@
-// A benchmark: from a click on "Lose it" to the painted picture, in JupyterLab and on a page of the site. See docs/touch.md.
-// With the argument "view", the same for the cluster view of nine nodes, and the time of one frame. See docs/view.md.
+// A benchmark: from a click on "Lose it" to the painted picture, in JupyterLab and on a page of the site.
+// With the argument "view", the same for the cluster view of nine nodes, and the time of one frame.
 // With "code", such a click and one on Code take turns, at 1,000 events.
+//
+// Results in ms, in headless Chromium on two cores of a 2 GHz Xeon. A click is the median of 15,
+// and a frame (script, style and layout) that of 301. The run to touch has five gossiping nodes.
+//
+//     events in the run              100    1,000   10,000
+//     touch, click, JupyterLab       141      188      407
+//     touch, click, site              93      141      347
+//     view, click, JupyterLab        182      245      717
+//     view, click, site              162      262    1,605
+//     view, frame, JupyterLab        3.6      4.4     10.9
+//     view, frame, site              2.2      5.8     10.7
+//
+// A click on Code takes 1.2 times as long as "Lose it" in JupyterLab, and about 1.5 times as long
+// on the site.
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';

@@ -1,4 +1,5 @@
 // What the two tests of the whole main route share: its stops, and their exercises with the reference answers.
+// A failed exercise does not end those tests, so one run reports them all.
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

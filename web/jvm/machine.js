@@ -1,5 +1,18 @@
-// A Java virtual machine in JavaScript, with the course's kernel running on it. docs/tab.md explains why it exists and how it works.
+// A Java virtual machine in JavaScript, with the course's kernel running on it.
 // There is one per JavaScript realm, which it fills with globals: give it a worker of its own.
+//
+// An ahead-of-time compiler such as TeaVM would not do. It brings its own class library, so results
+// could differ from the JVM's. It cannot load the classes that cells define. And JShell and the
+// explorer's reflection would each need a second implementation.
+//
+// classes.js loads and links classes. translate.js turns a method into a function, with the help of
+// instructions.js, flow.js and dynamic.js. A learner's classes get more checks than others: only
+// their loops let another thread take a turn (threads.js). PLAIN in methods.js lists by name the
+// code that never waits, so update it when you move such a class. natives/ has the native methods,
+// and the JDK's methods that would be too slow. lines.js finds the lines of errors in Safari.
+//
+// The Java side is in web/src/distsys/tab/, and tools/course/site/tab.py builds it all. docs/tab.md
+// says how to test a change.
 import { prepareArrays, signed, unsigned } from './arrays.js';
 import { allocator, call, callStatic, construct, initialize, named, staticsOf, world } from './classes.js';
 import { valueOf } from './dynamic.js';

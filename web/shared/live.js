@@ -1,5 +1,6 @@
 // The element around an output that can ask its engine: a run to touch, a knob, a prediction. JupyterLab and the site both use this file.
-// The engine's first answer holds the script that brings the output to life; docs/touch.md has the messages.
+// The engine's first answer holds the script that brings the output to life.
+// The package-info.java of distsys.see.touch describes the messages.
 
 /** By cell, what its outputs want to keep when it runs again. */
 const memories = new WeakMap();

@@ -1,4 +1,9 @@
 // Which cells does a cell need in order to give the result of a run from the top? Code is taken to change every object that it can reach.
+//
+// This is the planner, which uses neither the DOM nor the kernel. syntax.js splits a cell into
+// snippets and parses them, scopes.js tells local variables from top-level ones, and snippets.js
+// finds what each snippet declares, uses and assigns. library.js lists the types that cells can
+// share without changing them. docs/site.md says what the planner misses.
 import { KEEPS_KIND, MAKES_RESULT, MAKES_VALUE, RESULT, VALUE } from './library.js';
 import { ELEMENTS, OUTSIDE, PARTS, parse } from './snippets.js';
 

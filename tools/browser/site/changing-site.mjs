@@ -1,4 +1,6 @@
 // Gives each test a server of its own for the built site. The test can replace files, or take the server down.
+// By default, Java is a stub, no cell runs ahead, and "Going further" is open: see the options of
+// `test`. A copy of the site with worked solutions is at ../with-solutions/.
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';

@@ -1,4 +1,5 @@
 // Errors name the same lines in JavaScriptCore, Safari's engine, as in V8: see web/jvm/lines.js.
+// It needs `jsc`, which Debian 12 has in the package libjavascriptcoregtk-4.0-bin.
 import { execFile, spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -31,6 +31,13 @@ IMPORTED = "distsys_imported"  # in a notebook's metadata: the fingerprints of t
 
 def parser() -> Parser:
     parser = Parser("import", "add the work that you have downloaded from the course's site to your desk; nothing there is overwritten")
+    parser.epilog = (
+        "Lessons are merged cell by cell. If both sides have changed a cell, both versions are "
+        "kept. The imported one comes last, so it counts, unless you had imported that version "
+        "before. Each exercise keeps its better result, and each stage the later version that "
+        "passed. Any other file whose name is in use gets “(imported)” added to it. The whole zip "
+        "is rejected if it is damaged, has a path outside its folder, or holds more than 200 MB or "
+        "5,000 files.")
     parser.add_argument("file", metavar="FILE.zip", help="what “Download all my work” gave you")
     return parser
 

@@ -41,6 +41,13 @@ def parser() -> Parser:
                                                   "the pictures in link previews, and the links on its 404 page")
     parser.add_argument("--with-solutions", action="store_true",
                         help="offer worked solutions to the exercises; anyone who can open the site can then read them")
+    parser.epilog = (
+        "A second run replaces only the files that the first one wrote, which FOLDER/.course-site "
+        "lists. Without --with-solutions, it removes the solutions again. Without --url, the 404 "
+        "page assumes that the site is at the top of its host. The command downloads JupyterLite, "
+        "CodeMirror, pako, JSZip and Pagefind, but needs no Node. To get CodeMirror from another "
+        "npm registry, set npm_config_registry. A link to a file that is not published becomes "
+        "plain text, but a picture in such a folder stops the command.")
     return parser
 
 
