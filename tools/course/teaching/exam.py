@@ -24,7 +24,8 @@ def parser() -> Parser:
     parser.add_argument("--units", type=int, nargs="+", metavar="UNIT",
                         choices=range(1, len(printing.UNITS) + 1), help=printing.UNITS_HELP)
     parser.add_argument("--minutes", type=int, help="its length; a problem has one point for each "
-                                                    "minute that we expect it to take")
+                                                    "minute that we expect it to take, and a "
+                                                    "larger unit gets more of the minutes")
     parser.add_argument("--versions", type=int, default=2, metavar="N",
                         help=f"how many, up to {MOST_VERSIONS}; default: 2")
     parser.add_argument("--with", dest="required", action="extend", nargs="+", default=[],

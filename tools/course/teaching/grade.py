@@ -28,9 +28,9 @@ def parser() -> argparse.ArgumentParser:
                              "(exit code 1: something in it was not graded). A results folder: grade that week again")
     parser.add_argument("--exercise", action="append", default=[], metavar="ID",
                         help="an exercise or written question that is due, such as 15-lock; may be repeated. It is added to those of "
-                             "earlier runs. For one answer: the exercise that it answers")
+                             "earlier runs; without any, whatever code is handed in is due. For one answer: the exercise that it answers")
     output = parser.add_mutually_exclusive_group()
-    output.add_argument("--json", action="store_true", help="one JSON line per student and exercise on stdout")
+    output.add_argument("--json", action="store_true", help="one JSON line on stdout for each graded file and each mark by hand")
     output.add_argument("--hint", action="store_true", help="for one answer: show one more hint")
     output.add_argument("--solution", action="store_true", help="for one answer: show a worked solution up to its current stage")
     week = parser.add_argument_group("a week's settings, which are saved in week.toml in the results folder")
@@ -46,7 +46,8 @@ def parser() -> argparse.ArgumentParser:
     week.add_argument("--time-zone", metavar="ZONE",
                       help="of the deadlines and the worksheet's times, such as Europe/Berlin (this machine's)")
     week.add_argument("--extension", metavar="STUDENT=TIME", action="append",
-                      help="a later deadline for one student; STUDENT/15-lock=TIME for one exercise. May be repeated; none removes it")
+                      help="a later deadline for one student; STUDENT/15-lock=TIME for one exercise. Late days count from it, and it "
+                           "never makes a deadline earlier. May be repeated; none removes it")
     week.add_argument("--handed-in", metavar="STUDENT=TIME", action="append",
                       help="when a student really handed in, such as by mail or late on Canvas. May be repeated; none removes it")
     week.add_argument("--late", metavar="PERCENT", help="what each day late, or part of one, takes off an exercise's maximum (10)")
@@ -59,11 +60,24 @@ def parser() -> argparse.ArgumentParser:
                       help="whose folders come first, where that cannot be told; single: the folder is one student's upload")
     hand = parser.add_argument_group("marks by hand, which are saved in marks.csv in the results folder")
     hand.add_argument("--mark", metavar="STUDENT/ID=POINTS", action="append",
-                      help='such as "Jane Doe/15-lock=8", or "Jane Doe/15-lock=8: a comment". May be repeated; none removes it')
-    hand.add_argument("--marks", metavar="FILE", action="extend", nargs="+", help="the marks that a page in written/ has downloaded")
+                      help='such as "Jane Doe/15-lock=8", or "Jane Doe/15-lock=8: a comment". May be repeated; =none removes it')
+    hand.add_argument("--marks", metavar="FILE", action="extend", nargs="+",
+                      help="the marks that a page in written/ has downloaded. A row is skipped if its answer or mark has changed since "
+                           "the page was written")
     run = parser.add_argument_group("for this run only")
     run.add_argument("--parallel", type=int, metavar="N", help="submissions at a time (2)")
-    run.add_argument("--share", metavar="PART/PARTS", help="do one part of the work, such as 3/40, in a results folder that all parts share")
+    run.add_argument("--share", metavar="PART/PARTS",
+                     help="do one part of the work, such as 3/40. All parts need the same options and the same --out, on a shared disk. "
+                          "If one is interrupted, run it again, or run once without --share")
+    parser.add_argument_group(
+        "when a student handed in",
+        "The first of these that has a time counts: (1) --handed-in; (2) the column 'Last modified (submission)' or 'Handed in' in the "
+        "list of students; (3) LATE in Canvas's file name, which is one day late, or on time with an extension; (4) nbgrader's "
+        "timestamp.txt; (5) the file's own time. A deadline includes its last minute. If the only times are those of a download or a "
+        "copy, the run stops and says what to add.")
+    parser.add_argument_group(
+        "exit codes for a class",
+        "0: everything was graded, apart from written answers. 1: something was not. 64: the command is unclear. 70: the grader failed.")
     return parser
 
 

@@ -65,6 +65,10 @@ def parser() -> Parser:
     parser.add_argument("--exercise", action="append", default=[], help="only this one, such as 15-lock; may be repeated")
     parser.add_argument("--layout", choices=("student", "assignment"), help="whose folders come first, where that cannot be told")
     parser.add_argument("--json", action="store_true", help="one JSON line a pair on stdout")
+    parser.add_argument_group(
+        "exit codes",
+        "0: everything was compared, apart from written answers. 1: something was not, and is "
+        "listed with the reason. 64: the command or the folder is unclear.")
     return parser
 
 

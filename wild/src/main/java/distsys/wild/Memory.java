@@ -18,7 +18,7 @@ import java.util.Map;
 record Memory(long limit, long used) {
 
     private static final long MEGABYTE = 1_000_000;
-    /** One kernel and its server, in MB: docs/semester.md, "A hub". */
+    /** One kernel and its server, in MB: docs/hub.md, "What it needs". */
     private static final long NOTEBOOK = 500;
 
     /** As it is now, for a process with these variables. */

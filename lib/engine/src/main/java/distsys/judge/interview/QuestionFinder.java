@@ -24,6 +24,10 @@ import java.util.stream.Stream;
  * Tries changes of one answer until it has its questions. It runs the answer in this process, which
  * must count its steps. The same code and seed give the same questions.
  *
+ * <p>A change becomes a question only if it passes many runs without faults, and breaks a guarantee
+ * in a run with faults that the unchanged code survives. Most other changes pass our runs too, but
+ * that does not make them harmless, so no paper asks whether a change is harmless.
+ *
  * @param <T> what the exercise asks for
  */
 public final class QuestionFinder<T> {

@@ -16,7 +16,14 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Finds the table in a list of students: its delimiter, its header, and the rows around it that are not students. */
+/**
+ * Finds the table in a list of students: its delimiter, its header, and the rows around it that are
+ * not students. docs/submissions.md has the format.
+ *
+ * <p>A row that begins with # is a comment, except in Brightspace's export and where most rows
+ * begin with an id such as #1001. Identical rows are one student only if they have an id or an
+ * address. Comments and repeats are reported as skipped, so that no student vanishes unnoticed.
+ */
 final class RosterTable {
 
     /** The header is among this many first rows. */
