@@ -31,8 +31,8 @@ PASSED_ON = (
     ("latency", "MS", "mean delay of a message between nodes (0, but 1 in a sweep with --seeds)"),
     ("latency-dist", "NAME", "constant, uniform or exponential (constant, but exponential with --seeds and no --latency)"),
     ("topology", "NAME", "of broadcast: line, grid, tree, tree2, tree3, tree4, total (grid)"),
-    ("nemesis", "FAULTS", "partition, kill, pause; several with commas (none). Each strikes at once, ends, and strikes again, "
-                          "at random times"),
+    ("nemesis", "FAULTS", "partition, kill, pause; several with commas (none). Each strikes when the load begins, "
+                          "then ends and strikes again at random times"),
     ("nemesis-interval", "SECONDS", "from one such change to the next, on average: from 0 to twice as long (10)"),
     ("availability", "SHARE", "of requests that must succeed, from 0 to 1; total: all"),
     ("consistency-models", "NAMES", "what transactions must keep to; several with commas (strict-serializable)"),
@@ -88,10 +88,16 @@ def parser() -> argparse.ArgumentParser:
     test = verbs.add_parser("test", help="one workload, on processes (--bin, --node) or in the simulator (--node … --virtual)")
     compare = verbs.add_parser("compare", help="one workload, in the simulator and on processes: one table")
     glomers = verbs.add_parser("glomers", help="the challenges of fly.io/dist-sys with our solutions, on processes")
+    test.epilog = ("Exit codes: 0 valid, 1 not valid, 2 cannot tell, 64 wrong use. After Ctrl-C there is no verdict. Each run gets a "
+                   "folder in the store: latest leads to the newest, and index.html lists them all. A duration may be ten years at most. "
+                   "Maelstrom's options for remote machines, such as --no-ssh, are accepted and have no effect.")
+    glomers.epilog = ("The table shows each challenge's target, the median, lowest and highest value of the runs, and the machine's load "
+                      "before them. Latencies are in real time, so other work on the machine adds to them.")
     test.add_argument("--bin", metavar="FILE", help="the program of the nodes, in any language")
     for verb in (test, compare):
         verb.add_argument("--node", "-n", action="append", default=[], metavar="SOURCE",
-                          help="the node: a notebook, a .java file, a class of the library, a Go folder, or a .go, .py, .js or .ts file")
+                          help="the node: a notebook, a .java file, a class of the library, a Go folder, or a .go, .py, .js, .mjs, "
+                               ".cjs, .ts, .mts or .cts file")
         verb.add_argument("--class", dest="class_name", default="", metavar="NAME", help="which node, if the source holds several")
         verb.add_argument("-w", "--workload", metavar="NAME", help=f"{', '.join(WORKLOADS)} ({DEFAULT_WORKLOAD})")
         verb.add_argument("arguments", nargs="*", help="after --: arguments for the program, unless it is a Java node")
@@ -104,7 +110,8 @@ def parser() -> argparse.ArgumentParser:
         for name in INSTEAD:
             verb.add_argument(f"--{name}", action="store_true", help=argparse.SUPPRESS)
     test.add_argument("--virtual", action="store_true", help="in the simulator, in virtual time")
-    test.add_argument("--seeds", metavar="N", help="with --virtual: try N seeds, from --seed on, on all cores; save the first that fails")
+    test.add_argument("--seeds", metavar="N", help="with --virtual: try N seeds, from --seed on, on all cores; save the first that fails, "
+                                                   "and run it twice to see whether it repeats (sweep in results.json)")
     test.add_argument("--lock-step", action="store_true", help="with --bin and --virtual: the program speaks docs/lock-step.md's protocol")
     test.add_argument("--log-stderr", action="store_true", help="show what the nodes write to stderr")
     glomers.add_argument("--only", help="some of them, such as 3d,3e")

@@ -28,7 +28,79 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 
-/** What a workload found: the verdict and its reason first, then the numbers, which have Maelstrom's names. */
+/**
+ * What a workload found: the verdict and its reason first, then the numbers, which have Maelstrom's names.
+ *
+ * <p>The rules below apply to {@code ./course maelstrom} too. The manual's page on the workbench has the most common ones.
+ *
+ * <h2>Cannot tell</h2>
+ *
+ * <p>A run that found no violation gets no verdict if it did not test the workload's promise:
+ * <ul>
+ *   <li>Any workload: no client made a request, or every request of one kind failed, but each during a fault.
+ *   <li>In virtual time: the clock stalled because events that take no time kept causing each other, a Java handler took too long, or a
+ *       program needed real time. Missing responses and values then prove nothing, but a wrong response still counts.
+ *   <li>In real time: values or responses are missing, but an overloaded workbench delayed half of the messages by 250 ms or more.
+ *   <li>{@code broadcast}, {@code g-set}, the counters and {@code kafka}: a node answered none of its last reads.
+ *   <li>{@code broadcast} and {@code g-set}: no value became stable.
+ *   <li>The counters: no acknowledged add changed the counter.
+ *   <li>{@code unique-ids}: only one id was given out.
+ *   <li>{@code kafka}: no message was polled, or the last polls were still returning new messages after 10 s.
+ *   <li>{@code lin-kv} and the transactions: no request read what another wrote.
+ *   <li>{@code lin-kv}: all reads or all compare-and-sets were refused, but each refusal may be correct.
+ * </ul>
+ *
+ * <p>If nodes exchanged messages and a run passes although no two requests overlapped, a note says so ({@code caveat} in {@link #json}).
+ *
+ * <h2>What clients accept</h2>
+ *
+ * <ul>
+ *   <li>A response must have exactly the protocol's keys, with values of the right types. An empty array may be {@code null}, as Go writes
+ *       it. So may an empty {@code poll_ok.msgs} or {@code list_committed_offsets_ok.offsets}, which Maelstrom does not allow.
+ *   <li>In {@code echo}, as in Maelstrom, a single refused or unanswered request makes the run invalid.
+ *   <li>{@code broadcast} and {@code g-set} end with a read of every node, even if there are fewer clients than nodes. A value that only
+ *       some nodes have is {@code missing} in the results. Maelstrom finds it only if the node that is read last lacks it. {@code lost}
+ *       means the same in both.
+ *   <li>In {@code txn-rw-register}, reading 0 instead of {@code null} from a key that was never written passes under
+ *       {@code read-uncommitted}, and fails under {@code read-committed}. Maelstrom passes both.
+ * </ul>
+ *
+ * <h2>Limits</h2>
+ *
+ * <p>A message ends the run if it is larger than 16 MB, is nested deeper than 500 levels (50 in a response to a client), contains a number
+ * of more than 1,000 digits, or is not in UTF-8. As in Maelstrom, the first of two messages on a line counts, and the last of two equal
+ * keys. The results note both cases.
+ *
+ * <p>A flood in which the messages multiply is invalid, with or without a delay.
+ *
+ * <h3>Long Java handlers</h3>
+ *
+ * <p>In a notebook, a handler is stopped after 10 million steps, or 10,000 messages, timers and log lines. In a node that {@code ./course
+ * maelstrom} or {@code ./course node} has compiled, loops are counted, except those in the JDK and in other compiled classes:
+ * <ul>
+ *   <li>In virtual time, a handler is stopped after 2 billion iterations, or 1 million messages, timers and log lines, or 100,000
+ *       broadcasts, or when it has filled the memory. The run is invalid.
+ *   <li>A slow loop is stopped after 20 to 40 s of real time, but not before its eighth iteration. That depends on the machine, so the
+ *       verdict is "cannot tell".
+ *   <li>As a process, the handler keeps running. After 10 million iterations, 100 million and so on, or after about 4 s, the node writes
+ *       the loop's line to stderr. If its silence then ends the run, the verdict quotes that line.
+ * </ul>
+ *
+ * <p>A node's silence ends a run in real time. In virtual time the run goes on, with the same verdict.
+ *
+ * <h3>Simulated Go, Python and JavaScript nodes</h3>
+ *
+ * <ul>
+ *   <li>"is in a busy loop": one step used 5 s of CPU time. The line is where the node was at that moment, so the loop may be in a caller.
+ *       The verdict is "cannot tell" if the node was polling, or has other threads, goroutines or Go timers that might end the loop.
+ *   <li>"is blocked": one step waited 10 s for something outside the simulation. The verdict is "cannot tell".
+ *   <li>"keeps setting timers that are already due": it polls without letting time pass. The verdict is "cannot tell".
+ *   <li>"closed its stdout": it did not exit, but can no longer send anything.
+ *   <li>"floods stdout", "floods stderr": one step wrote more than 100,000 lines or 64 MB to stdout, or 8 MB to stderr.
+ *   <li>"floods the network": it sent 10,000 messages to nodes and services in a virtual second. If most of them fall within one instant,
+ *       the verdict is "cannot tell".
+ * </ul>
+ */
 public final class LoadResult implements Shown {
 
     private final Examination run;

@@ -17,6 +17,71 @@ import java.util.function.Supplier;
 /**
  * A workload and how it is run, as a value: every method gives a new one and leaves this one as it was. Without settings: 5 nodes, a client each,
  * 5 requests a second for 20 s, a network without delay (except in {@link #seeds}).
+ *
+ * <p>{@link LoadResult} has the rules for the verdict. Both classes also describe {@code ./course maelstrom}, which runs the same
+ * workloads.
+ *
+ * <h2>Clients and services</h2>
+ *
+ * <p>A client reserves the time of its next request in advance, and does not catch up on requests that were due while a node was slow. It
+ * accepts only a message whose {@code in_reply_to} is its request's number, as an integer. A node may send a message in a client's name, as
+ * when it forwards a request, and the response then goes to the client. Between nodes, a body may be any object.
+ *
+ * <p>Unlike in Maelstrom, a service responds to an unknown request with error 10, although never to an error or a response. {@code lww-kv}
+ * respects {@code create_if_not_exists}, as Maelstrom's manual says and its code does not.
+ *
+ * <p>By default, {@code kafka} uses 4 keys and 128 messages per key. About half of its operations are sends.
+ *
+ * <h2>Go, Python and JavaScript in the simulator</h2>
+ *
+ * <p>The clocks start on 1 January 2026 (UTC). They differ by up to about 100 µs, because programs seed their generators from them. Reading
+ * the clock takes 100 ns in Go and 1 µs otherwise, so a loop that watches it ends. After {@code kill}, a node restarts as a new process
+ * with a new seed. Another version of the language may give a different run, and so may concurrent file operations in Node, a Python set of
+ * plain objects, or a script that is edited during a sweep.
+ *
+ * <p>The simulator controls these sources of time, randomness and input:
+ * <ul>
+ *   <li>Go: {@code time}, context deadlines, {@code math/rand} and {@code crypto/rand}.
+ *   <li>Python: {@code time}, {@code datetime}, {@code random}, {@code secrets}, {@code uuid}, string hashes, {@code select.select} and
+ *       {@code sys.stdin}.
+ *   <li>JavaScript: timers, {@code Date}, {@code Intl.DateTimeFormat}, {@code performance.now}, {@code mark} and {@code measure},
+ *       {@code Math.random}, the random functions of {@code crypto}, and {@code process.stdin}.
+ * </ul>
+ *
+ * <p>A few rare calls are neither simulated nor refused. Clocks of CPU time and the times of files are real. So are timed waits in native
+ * extensions, Python's {@code signal.sigtimedwait}, and Node's {@code Atomics.wait} and {@code Temporal.Now}. Keys from
+ * {@code crypto.generateKey} and its relatives do not come from the seed.
+ *
+ * <h3>Building Go</h3>
+ *
+ * <p>{@code go build -overlay} reads edited copies of a few files of Go's runtime and library, so neither your installation nor your folder
+ * is changed. {@code GOFLAGS} is ignored. A {@code go.mod} may import other modules, such as Maelstrom's Go library, which our tests do not
+ * cover. If it makes Go download another toolchain, the verdict is "cannot tell".
+ *
+ * <h3>Python's threads</h3>
+ *
+ * <p>A thread runs until it waits. It may also be switched out when it uses a lock or a queue, reads the clock, writes to stdout or ends a
+ * line on stderr. Occasionally it is held there for up to 0.5 ms, so that two handlers overlap. It is never switched out during plain
+ * computation, so an unlocked {@code count += 1} goes unnoticed.
+ *
+ * <p>{@code join}, daemon threads, timeouts and thread pools work as usual, and {@code os.cpu_count()} is always 4. If the only extra
+ * thread is one worker of {@code asyncio.to_thread}, both threads run until they wait.
+ *
+ * <h3>Polling</h3>
+ *
+ * <p>A node that keeps polling within one step is put to sleep for 1 ms at a time. These count as polling:
+ * <ul>
+ *   <li>Go: {@code runtime.Gosched()}, {@code time.Sleep(0)}, and a {@code select} that takes its {@code default}.
+ *   <li>Python: {@code select.select}, {@code time.sleep} or {@code asyncio.sleep} for 0 seconds, and reading an empty non-blocking stdin.
+ *       With several threads, so does using a lock, a queue or an {@code Event}, or reading the clock.
+ *   <li>JavaScript: {@code setImmediate}.
+ * </ul>
+ *
+ * <p>The first sleep comes after 100,000 polls (in Go, a million yields or ten million selects), and later ones come sooner. If a step uses
+ * 5 s of CPU time before that, and has polled at least ten times, the verdict is "cannot tell".
+ *
+ * <p>Very short sleeps count too. Once a node has woken up for 50,000 timers within a virtual second, each of its timers takes at least 1
+ * ms, until it restarts. If it sets a timer that is already due in the rest of that second, the verdict is "cannot tell".
  */
 public final class LoadTest {
 
@@ -94,6 +159,9 @@ public final class LoadTest {
     /**
      * What goes wrong, each for one interval, after one interval of calm: {@code partition}, {@code kill}, {@code pause}. ({@code ./course
      * maelstrom test} begins at once and goes on at random times, as Maelstrom does.)
+     *
+     * <p>Short partitions hide a node that gives up too early. With four nodes or more, one partition in four is a ring, which leaves a
+     * path between any two nodes. The verdict mentions a fault that never struck.
      */
     public LoadTest nemesis(Duration interval, String... faults) {
         return with(options.withNemesis(List.of(faults), interval));
@@ -114,7 +182,12 @@ public final class LoadTest {
         return with(options.withSeed(seed));
     }
 
-    /** Runs it. */
+    /**
+     * Runs it in the simulator, in virtual time.
+     *
+     * <p>Unlike with processes, a message is lost if its link is cut when it is sent, and not only when it would arrive. A client keeps its
+     * name after an operation with an unknown outcome.
+     */
     public LoadResult run() {
         if (path != null) return new LoadResult(InTheSimulator.run(options, lockStep(), SeedSweep.LONG_TRACE), null, null);
         return new LoadResult(InTheSimulator.run(options, factory), factory, null);
@@ -126,6 +199,10 @@ public final class LoadTest {
      *
      * <p>Unless you set a latency, a sweep uses {@code latency(ms(1), "exponential")}, so that requests overlap and races show. Add that
      * call to repeat one of its seeds with {@link #run}. {@code latency(ms(0))} sweeps without a delay.
+     *
+     * <p>Two runs are identical only if all their messages and log lines are. The second run keeps its first 500,000 events, or 40 MB of
+     * messages and log lines, but only 10,000 events for a Java node that passes. Its view covers a few thousand of them, and for
+     * {@code broadcast} and {@code g-set} it opens where the first value was lost.
      *
      * @throws IllegalArgumentException if the range is empty
      */
@@ -157,6 +234,12 @@ public final class LoadTest {
     /**
      * Runs it in real time, each node as a process that speaks Maelstrom's protocol on its standard input and output, as
      * {@code ./course maelstrom test} does. No two such runs are quite the same.
+     *
+     * <p>The processes start a few at a time. The services respond from the start, so a node may use them before it sends {@code init_ok}.
+     * Until then, it receives only responses to its own requests.
+     *
+     * <p>When the run ends, each node's process group is killed, as it is in the simulator. Only a daemon that has left the group, and
+     * whose parent has exited, survives.
      *
      * @throws IllegalArgumentException if a process cannot make such a node
      */
