@@ -52,6 +52,8 @@ def seconds(text: str) -> float:
 def parser() -> Parser:
     parser = Parser("serve", "run your Raft (lab 46) and your store (lab 60) as three servers that answer Redis clients; "
                              "for learning, not for data that matters")
+    parser.epilog = ("A MyRaft in the files is used even if it passes no check. "
+                     "Helper methods outside a class need distinct names.")
     parser.add_argument("files", nargs="*", metavar="FILE",
                         help="notebooks or Java files with a store, and perhaps a MyRaft; default: lab 60 on your desk")
     parser.add_argument("--class", dest="className", default="", metavar="NAME", help="the store; default: MyStore")
@@ -59,13 +61,17 @@ def parser() -> Parser:
                         help="for the data, the password and the recording; default: service/ on your desk")
     parser.add_argument("--port", type=number(1024, 65530),
                         help="for clients; three servers use six ports from there on; default: free ones")
-    parser.add_argument("--slow", type=number(1, 20), metavar="N", help="make all timers N times as long; default: 3")
+    parser.add_argument("--slow", type=number(1, 20), metavar="N",
+                        help="make all timers N times as long, because a JVM can pause for "
+                             "longer than lab 46's election timeout; default: 3")
     parser.add_argument("--id", type=server, metavar="NAME",
                         help="start only this server, such as n1; without --peers, exactly as it ran before")
     parser.add_argument("--peers", type=addresses, default=[], metavar="HOST:PORT,…",
                         help="the addresses of n0, n1, … in a cluster on several machines")
     instead = parser.add_mutually_exclusive_group()
-    instead.add_argument("--check", action="store_true", help="list the recorded elections, and check the history")
+    instead.add_argument("--check", action="store_true",
+                         help="list the recorded elections, and check the history; exit "
+                              "code 0: linearizable, 1: not linearizable, 2: cannot tell")
     instead.add_argument("--page", metavar="FILE.html", help="write the debugger for a part of the recorded run")
     instead.add_argument("--reset", action="store_true", help="erase the data, the recording and the peers' key")
     part = parser.add_mutually_exclusive_group()

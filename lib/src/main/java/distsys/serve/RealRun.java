@@ -34,6 +34,16 @@ import java.util.stream.Stream;
 /**
  * The recording of a {@link Service}. Times count from the start of its first server. A check or a picture
  * runs the saved code on the recorded inputs, which takes time in proportion to the recording up to there.
+ *
+ * <p>Each server's journal holds its messages, timers, clock readings and random seed. A replay
+ * compares each message with the one that really arrived. If one differs, or if a journal is
+ * missing, damaged or full, you can still view the run up to that point. Journals survive
+ * {@code kill -9}, but a power cut may leave a gap.
+ *
+ * <p>Pictures show all clients as one node. A kill appears at the server's last input, and a cut
+ * link when a server noticed it. The debugger shows your classes, but not our Raft. If a type in
+ * your Raft would hide one that your store uses, it is renamed: {@code Append} becomes
+ * {@code MyAppend}.
  */
 public final class RealRun implements Shown {
 
@@ -60,6 +70,9 @@ public final class RealRun implements Shown {
     /**
      * Opens the recording in a service's folder. It contains code, so open only one that you trust.
      *
+     * <p>From a lesson, {@code RealRun.open("../service")} opens the recording of {@code ./course
+     * serve}.
+     *
      * @throws IllegalArgumentException if there is none
      */
     public static RealRun open(String folder) {
@@ -73,6 +86,7 @@ public final class RealRun implements Shown {
 
     /** An election from a real run of the course's Raft, without its code. It also plays in a browser tab. */
     public static ClusterView sample() {
+        // The file is the trace(from, to).toText() of a real run.
         try (InputStream in = RealRun.class.getResourceAsStream("election.trace")) {
             Trace trace = Trace.parse(new String(in.readAllBytes(), UTF_8));
             long from = trace.events().getFirst().time() + 1;

@@ -26,6 +26,9 @@ import java.util.stream.Stream;
 /**
  * Three server processes on this machine, named n0, n1 and n2, which end when the kernel does. Its methods
  * throw an {@link IllegalStateException} with one sentence if a server or its code fails.
+ *
+ * <p>It runs exactly the class that you give it, whereas {@code ./course serve} moves a store onto
+ * your own Raft.
  */
 public final class Service implements Shown {
 
@@ -86,6 +89,8 @@ public final class Service implements Shown {
     /**
      * Sends a Redis command to the first server that is running, and returns the reply as redis-cli shows it.
      * Example: {@code service.call("SET", "order", "tea")}
+     *
+     * <p>It waits up to 10 s for the store, instead of the 4 s that other clients get.
      */
     public String call(String... command) {
         requireStarted();

@@ -33,7 +33,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The labs' reference answers as a real service, in turn with the etcd on the PATH. docs/serve.md has the method. */
+/**
+ * The labs' reference answers as a real service, in turn with the etcd on the PATH. docs/serve.md
+ * has the method.
+ *
+ * <p>The two differ in their work. Only ours records its run and encrypts its links. etcd syncs on
+ * the leader and the followers in parallel, which favours it on a slower disk.
+ */
 final class ServeBench {
 
     private static final int ROUNDS = 3;
