@@ -28,6 +28,8 @@ import java.util.regex.Pattern;
  * }
  *
  * <p>Nodes are told apart by their addresses: n1 is 127.0.0.1, n2 is 127.0.0.2. Linux has all of them, other systems only the first.
+ *
+ * <p>Each request returns within 30 s.
  */
 public final class Cassandra extends Product {
 

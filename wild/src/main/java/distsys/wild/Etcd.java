@@ -31,6 +31,8 @@ import java.util.stream.IntStream;
  * }
  *
  * <p>It is asked through its gateway for JSON, so that no jar is needed (etcd's documentation, "gRPC gateway").
+ *
+ * <p>Each request returns a value or a sentence within 2 s.
  */
 public final class Etcd extends Product {
 

@@ -27,6 +27,8 @@ import tech.tablesaw.api.Table;
  * }
  *
  * <p>Chunks have 1 MB here, and who is silent for 11 s is dead; Hadoop's own settings say 128 MB and 10.5 min.
+ *
+ * <p>Each request returns within 20 s. You can kill the namenode like any other member.
  */
 public final class Hdfs extends Product {
 

@@ -24,6 +24,8 @@ import java.util.stream.Stream;
  *
  * <p>Who is silent for 3 s is dead here; Kafka's own setting says 9 s. One controller is the smallest cluster that can lose all brokers but
  * one and still say who is in sync; in production there are three or five, for one can be lost, too.
+ *
+ * <p>Each request returns within 10 s. You can kill the controller like any other member.
  */
 public final class Kafka extends Product {
 

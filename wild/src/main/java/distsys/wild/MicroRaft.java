@@ -28,6 +28,9 @@ import java.util.function.Supplier;
  *
  * <p>Simplified: the servers of a cluster stay the same, and a snapshot is one piece. The explorer cannot run it, for it does not see what
  * is inside.
+ *
+ * <p>This is MicroRaft 0.7. Its adapter, the resources {@code microraft-engine.txt} and
+ * {@code microraft-codec.txt}, is compiled when a cell first needs it.
  */
 public final class MicroRaft extends Replica<MicroRaft.Msg> {
 

@@ -7,7 +7,17 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A program that others ship, of which some members are to run here: what {@link Wild#start} takes. */
+/**
+ * A program that others ship, of which some members are to run here: what {@link Wild#start} takes.
+ *
+ * <p>A subclass defines how to find or download the system ({@code Store} does both), how much
+ * memory it needs, how to start a member, and what the lines of its log mean. Beside each pattern
+ * for a line, name the source file that prints it.
+ *
+ * <p>A system in Java also needs two resources: a list of jars with checksums, and the source text
+ * of a client, which is compiled where the jars are. {@code Jars} builds the commands, and
+ * {@code Asked} talks to the client's JVM.
+ */
 public abstract sealed class Product permits Serf, ScaleCube, Etcd, Hdfs, Kafka, Redis, Cassandra, ZooKeeper {
 
     /** With more, a laptop is busy with them alone. */

@@ -21,6 +21,13 @@ import java.util.stream.Collectors;
  *     .client("reader", RaftServer.reader(seconds(20)))
  *     .run(seconds(20))
  * }
+ *
+ * <p>MicroRaft sends a heartbeat every second, and times out after 3 s. KRaft has Kafka's default
+ * timeouts. A read is a linearizable query in MicroRaft, and goes through the log in KRaft. The
+ * library's warnings and errors go to {@code run.logBook()}.
+ *
+ * <p>The adapters are the resources {@code microraft-server.txt} and {@code kraft-server.txt}, each
+ * with a store and a codec. A new library needs an adapter, and a list of jars for each version.
  */
 public final class Release {
 

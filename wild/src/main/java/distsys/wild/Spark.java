@@ -25,6 +25,14 @@ import java.util.concurrent.TimeUnit;
  * }
  *
  * <p>It starts when it is first needed, and runs until {@link #stop()}, until another one starts, or until the notebook's kernel ends.
+ *
+ * <p>It accepts connections only from this machine, and requires a secret that is new each time.
+ * Its jars and ours have separate class loaders, so their versions cannot clash.
+ *
+ * <p>For a job or a sweep, Spark receives the lambdas, and only those classes and variables of the
+ * cells that the code uses. Objects of any class are sent field by field. An open file cannot be
+ * sent, and the error names its variable. A sweep's {@code first}, {@code firsts} and
+ * {@code shortest} search on Spark, and then run what they find in the notebook.
  */
 public final class Spark {
 

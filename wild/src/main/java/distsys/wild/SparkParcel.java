@@ -41,6 +41,9 @@ import java.util.regex.Pattern;
  *
  * <p>Java's own serialization does most of it. Lambdas go with it because the kernel compiles them all as serializable; an object of
  * another class goes as a {@link SparkFrozen}, its class and fields.
+ *
+ * <p>The compiler's option for that is {@code -XDforceSerializable}. The library declares which of
+ * its own lambdas are serializable.
  */
 final class SparkParcel extends ObjectOutputStream {
 

@@ -183,7 +183,18 @@ public final class Wild implements Shown {
         }
     }
 
-    /** Cuts these members off from the others, until {@link #heal()}; among themselves they still hear each other. */
+    /**
+     * Cuts these members off from the others, until {@link #heal()}; among themselves they still
+     * hear each other.
+     *
+     * <p>The members of Serf, etcd and Redis talk through a relay in the notebook's JVM, which
+     * drops what crosses the cut. The relay can tell who opened a TCP connection only for etcd, so
+     * for the others it blocks all TCP between members during a cut. Serf uses TCP for pings whose
+     * UDP packets are lost, and now and then to exchange its full state. ScaleCube's members
+     * themselves drop what they would send across the cut.
+     *
+     * @throws UnsupportedOperationException for HDFS, Kafka, Cassandra and ZooKeeper
+     */
     public Wild cut(String... names) {
         for (String name : names) number(name);
         if (product == null || names.length == 0) return this;
@@ -294,7 +305,12 @@ public final class Wild implements Shown {
         return answer.state() == Future.State.SUCCESS ? answer.resultNow().getOrDefault(whom, "–") : "–";
     }
 
-    /** The log as a run: for {@code Beliefs}, the picture of who believes what about whom, and all that reads traces. */
+    /**
+     * The log as a run: for {@code Beliefs}, the picture of who believes what about whom, and all
+     * that reads traces.
+     *
+     * <p>Its field {@code beliefs} shows which members each member suspects or considers dead.
+     */
     public Trace trace() {
         return chronicle.trace(title);
     }

@@ -25,6 +25,8 @@ import java.util.regex.Pattern;
  * zoo.slow("n2");
  * zoo.read("n2", "/x")
  * }
+ *
+ * <p>Each request returns within 12 s.
  */
 public final class ZooKeeper extends Product {
 
