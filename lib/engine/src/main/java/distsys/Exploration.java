@@ -53,6 +53,11 @@ import java.util.function.UnaryOperator;
  * exploration; the second half says what was found, and explores when it is first asked. Without settings every message arrives
  * once, in any order, nobody crashes, and timers fire in any order.
  *
+ * <p>Each draw from {@code random()} takes every possible value, except {@code random().delay(least, most)}. A handler with more than
+ * 100,000 combinations or more than 1,000 draws is rejected. Work for a disk or a processor ends in the order in which it was requested,
+ * however long it takes. A message to a node that is down may wait for the restart, or arrive earlier and be lost. The iteration order of a
+ * hash set or a heap is part of a node's state, as it is in a run.
+ *
  * @param <N> the class of its nodes
  */
 public final class Exploration<N extends Node<?>> implements Shown {
@@ -110,6 +115,27 @@ public final class Exploration<N extends Node<?>> implements Shown {
      * cut, and then the network settles, which is to say that all messages arrive in the order in which they were sent, answers
      * included, until none is left. So long stories are found that are out of reach otherwise, but none in which a message overtakes
      * another. Claims are judged after every message.
+     *
+     * <p>Each step tries:
+     * <ul>
+     * <li>every pending timer, within {@link #timeouts} and {@link #timersInOrder}, and every one of the {@link #commands}
+     * <li>every cut, which lasts until the network has settled. With up to five servers, that is every partition into two groups. With
+     *     more, it is every partition that isolates one server. There are also one-way cuts, in which a server can send but receives
+     *     nothing. {@link #cuts} limits them.
+     * <li>with {@link #crashes}, a crash of an idle node, or at most one crash while the network settles, after any handler but never
+     *     inside one
+     * <li>with {@link #restarts}, the restart of any crashed node, as a separate step
+     * </ul>
+     *
+     * <p>{@link #alwaysPossibly} is checked only in settled states, and {@link #eventually} is rejected. If a step takes more than 10,000
+     * messages, the explorer assumes that the network never settles, and the result shows how that step began.
+     *
+     * <p>The messages of one handler arrive in the order of their receivers' indices. With {@link #symmetric}, those are the indices in one
+     * of the states that count as the same. Draw delays with {@code random().delay(least, most)}. Any other draw that changes only a delay
+     * adds no states, but its handler runs once for each value.
+     *
+     * <p>To start in the middle of a story, give the nodes their state in the constructor, or through messages that they handle in
+     * {@code start()}. The messages that nodes send when they start arrive in a separate step.
      */
     public Exploration<N> settling() {
         return scope(program.scope().withSettling(true));
@@ -152,6 +178,9 @@ public final class Exploration<N extends Node<?>> implements Shown {
     /**
      * Up to {@code n} crashes in a run: between two handlers, where each unsynced write may be lost or not, and inside a handler, after any of
      * its sends and syncs, where all unsynced writes are lost.
+     *
+     * <p>Each write or deletion is atomic: only the simulator has torn writes. {@link #crashesBetween}, {@link #settling} and
+     * {@link #symmetric} leave out the crashes inside handlers.
      */
     public Exploration<N> crashes(int n) {
         return scope(program.scope().withCrashes(n));
@@ -187,7 +216,11 @@ public final class Exploration<N extends Node<?>> implements Shown {
         return scope(program.scope().withTimersFifo(true));
     }
 
-    /** Each node's clock stands at 0 and advances up to {@code steps} times by a millisecond; without this {@code now()} is refused. */
+    /**
+     * Each node's clock stands at 0 and advances up to {@code steps} times by a millisecond; without this {@code now()} is refused.
+     *
+     * <p>A verdict that depends on the number of steps says so.
+     */
     public Exploration<N> clock(int steps) {
         return scope(program.scope().withClock(steps));
     }
@@ -198,14 +231,27 @@ public final class Exploration<N extends Node<?>> implements Shown {
     }
 
     /**
-     * A delivery or timer that changes nothing and sends nothing is a step, too. Without this such a message stays on its way, unless
-     * a claim depends on it: one that asks for {@link State#messages}, or for what must come about.
+     * A delivery or timer that changes nothing and sends nothing is a step, too. Without this such a message stays in flight.
+     *
+     * <p>Even without this setting, such a step counts in three cases. If a claim is the reason, the first line of the result says so.
+     * <ul>
+     * <li>If a claim reads {@link State#messages}, all of them count.
+     * <li>If a handler draws a random number, its step counts if a different draw would have an effect.
+     * <li>With {@link #eventually} or {@link #alwaysPossibly}, timers count, and so do messages that may come too early. Such a message
+     *     might have had an effect later, but it is consumed when it arrives.
+     * </ul>
      */
     public Exploration<N> noOps() {
         return scope(program.scope().withNoOps(true));
     }
 
-    /** After so many states no deeper level is begun. If not set: {@value Scope#STATES}, or fewer if the heap has less than 1.2 GB. */
+    /**
+     * After so many states no deeper level is begun. If not set: {@value Scope#STATES}, or fewer if the heap has less than 1.2 GB.
+     *
+     * <p>A smaller heap allows one state per 400 bytes. A level that was begun is finished, so the count can end up above the budget.
+     * However, a level is dropped if it would go beyond both three times the budget and a million states. If large states fill the heap
+     * first, the exploration stops there and says so.
+     */
     public Exploration<N> budget(long states) {
         return scope(program.scope().withStates(states));
     }
@@ -251,6 +297,8 @@ public final class Exploration<N extends Node<?>> implements Shown {
      * them alike is proven on the way, and refused with a sentence where it does not: where it looks at an index, at the order of ids,
      * or hides an id in a number. Claims and valences must name no node: up to five such nodes that is checked for all their orders, of
      * more for every two exchanged and for others that are drawn. The runs that are shown are real runs.
+     *
+     * <p>Crashes inside handlers are left out, as with {@link #crashesBetween}.
      */
     public Exploration<N> symmetric(Class<?>... kinds) {
         return set(program.withSymmetric(List.of(kinds)));
@@ -269,6 +317,10 @@ public final class Exploration<N extends Node<?>> implements Shown {
     /**
      * On every fair run it holds sooner or later: fair means that no message and no timer is kept waiting for ever. A timer that is set
      * again before it fires begins to wait anew. Faults and restarts need not happen.
+     *
+     * <p>This is weak fairness. With {@link #duplicating}, a message must arrive once, but not twice, so a claim that depends on the second
+     * arrival is not known. A counterexample may end in a loop. The path to the loop is as short as possible, but the loop itself is not
+     * minimized.
      */
     public Exploration<N> eventually(String name, Predicate<State<N>> holds) {
         return claim(name, Claim.Kind.EVENTUALLY, holds);

@@ -34,6 +34,7 @@ import org.openjdk.jmh.annotations.Warmup;
 /**
  * The simulator on three workloads, written with the public API as a learner would: ping-pong, gossip, failure detection. Each run is
  * preceded by the same on the {@link PlainLoop}, so that what the machine does beside it strikes both.
+ * The ratio of the two also varies less from machine to machine than the rate does.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.SingleShotTime)

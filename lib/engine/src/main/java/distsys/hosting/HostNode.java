@@ -53,6 +53,29 @@ public abstract class HostNode<M> extends Node<M> implements Lifecycle.Stoppable
      * never interrupted. Those without a delay run when the current handler returns, or earlier if it waits for them. A task's exception
      * goes to its future and to the node's log. The run fails if a task throws an {@link Error}, or if a call would have to block.
      * All nodes of a simulated run share one thread, and so the value of a {@link ThreadLocal}.
+     *
+     * <p>That value also survives a restart, and can reach the next run. Set it at the start of
+     * each task, or keep it in the node instead.
+     *
+     * <p>A crash discards all tasks. In other respects, they behave as follows:
+     * <ul>
+     * <li>A task without a delay is part of the event that submitted it.
+     * <li>A task with a delay has a timer, which is named after its class or the class that
+     *     contains its lambda: {@code Task(name="Heartbeat", number=3)}.
+     * <li>After a pause of the node, a fixed-rate task makes up the runs that it missed. A
+     *     fixed-delay task does not.
+     * <li>A {@code CompletableFuture} catches whatever its stages throw, even a failed assertion,
+     *     so check its result yourself.
+     * <li>If a handler waits in {@code get}, {@code invokeAll}, {@code invokeAny},
+     *     {@code awaitTermination} or {@code close}, the tasks that are ready run. The run fails if
+     *     time would have to pass, or if one task waits for another.
+     * <li>If a task interrupts its own thread, the flag is cleared when the task ends. In a cell,
+     *     the run fails if the task goes on for about 1,000 more steps.
+     * <li>If the hosted code calls {@code Thread.interrupt} anywhere, an interrupt from outside,
+     *     such as a test's timeout, can be cleared too. A notebook's stop button always works.
+     * <li>The run fails if one event submits more than 100,000 tasks, or reads the clock 10 million
+     *     times, because time cannot advance during an event.
+     * </ul>
      */
     public final ScheduledExecutorService executor() {
         return tasks;
@@ -80,6 +103,10 @@ public abstract class HostNode<M> extends Node<M> implements Lifecycle.Stoppable
      * For logging adapters: writes to the log of the host node that is running on this thread, and returns whether there is one.
      * Identity hashes, as in {@code Object@1b6d3586}, are removed because they differ between runs. A number of up to six
      * digits after a simple name, as in {@code Entry@1024}, is kept, but left out of the digest, since a hash may be that short.
+     *
+     * <p>The same goes for up to four hexadecimal digits. Digests and {@code repeatable()} ignore
+     * all such numbers, even those that are data. A number of seven or eight digits cannot be told
+     * from a hash, so log it in another form.
      */
     public static boolean logInRun(String text) {
         String shown = IdentityHashes.removeFrom(text), digested = IdentityHashes.removeAllFrom(text);

@@ -16,6 +16,12 @@ public interface Client {
      * Sends a numbered request and waits for its reply, skipping late and duplicate replies to other requests:
      * {@code ask(node, new ClientRequest(7, new Read()), ms(100))}. A message without a number, such as a refusal, is returned too.
      *
+     * <p>Give each operation a new number, from 0 up. Sending the same request again is a retry of the same operation, so the node must
+     * apply it only once. The history contains the records inside the wrappers.
+     *
+     * <p>Do not send a numbered request with {@link #call}. If that returns a reply with another number, the call counts as timed out, and
+     * its own reply is never checked.
+     *
      * @param request a record named {@code ClientRequest} with a number and an operation, which the node answers with a
      *     {@code ClientReply} with that number and a result; or a record whose {@code msgId} comes back as {@code inReplyTo}
      * @throws IllegalArgumentException if the request has no number

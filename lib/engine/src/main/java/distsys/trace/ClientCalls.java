@@ -32,6 +32,16 @@ import java.util.regex.Pattern;
  *
  * <p>Other nodes record operations as log lines, through {@code distsys.hosting.Operations}. A process does one thing at a time, so each
  * of these goes to the first of {@code ann}, {@code ann#2}, {@code ann#3}, … that has no open operation.
+ *
+ * <p>Without request numbers, a reply is paired with the request that caused it, through any chain of messages and timers. That has three
+ * consequences:
+ * <ul>
+ * <li>Models that go by each client's order, such as read your writes, do not count an operation of {@code ann#7} as one of {@code ann}.
+ * <li>If a node queues or batches requests, a reply may belong to several of them. Unless the other operations show a violation,
+ *     {@code check} then says "Cannot tell". Both {@code passes()} and {@code fails()} are false, and {@code orThrow()} throws.
+ * <li>A node may answer an old request in reaction to a new one. If neither the count nor the types of its replies reveal that, the reply
+ *     is wrongly paired with the new request.
+ * </ul>
  */
 public final class ClientCalls {
 

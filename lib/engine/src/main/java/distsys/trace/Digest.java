@@ -7,6 +7,10 @@ import distsys.trace.hidden.DigestedLine;
 /**
  * 64 bits that tell two runs apart. <em>Fast</em>, always on: time, kind, nodes and message type of every event. <em>Strict</em>
  * adds the payloads. Equal program, seed and settings give an equal digest, in any JVM.
+ *
+ * <p>A strict digest hashes the canonical text of every message and timer, and writing that text takes longer than the rest of an event.
+ * Hashing the fields directly would change every strict digest that users have saved. The text costs nothing extra in a run that keeps its
+ * events, and is written only once for a record without components.
  */
 public final class Digest {
 
