@@ -24,7 +24,8 @@ def parser() -> Parser:
     parser.add_argument("--redraw", action="store_true", help="take fresh PNG files also where the committed ones look the same")
     parser.add_argument("--samples", action="store_true", help="record what the cells that use real systems or libraries show now")
     parser.add_argument("--vary", type=int, nargs="?", const=1, metavar="SEED",
-                        help="write nothing, run each experiment with one number changed, and show what comes of it")
+                        help="write nothing, run each experiment with one number halved or doubled (or else with another seed), and "
+                             "show the results; SEED picks other numbers. It fails if more than one cell in twenty ends in an error")
     parser.add_argument("--keep-going", action="store_true", help="go on with other lessons after a failure")
     parser.add_argument("--json", action="store_true", help="print one JSON line a lesson")
     return parser

@@ -16,7 +16,7 @@ def normalise(notebook: NotebookNode) -> NotebookNode:
         # the kernel would write the exact JDK build here
         language_info=NotebookNode(name="java", file_extension=".jshell", mimetype="text/x-java-source"))
     for index, cell in enumerate(notebook.cells):
-        cell["id"] = f"c{index:03d}"
+        cell["id"] = f"c{index:03d}"  # the site relies on this order
         cell.metadata = NotebookNode({key: cell.metadata[key] for key in CELL_METADATA if key in cell.metadata})
         if "live" in cell.metadata.get("tags", []):
             cell["outputs"] = []  # real threads, processes or time: it ran, and what it said is no two times the same

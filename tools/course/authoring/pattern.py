@@ -1,4 +1,17 @@
-"""What the build demands of every lesson. docs/lessons.md gives the reasons."""
+"""What the build demands of every lesson. docs/lessons.md describes the pattern.
+
+The build cannot check these finer points of style:
+
+- Aim for at most 25 new lines between two results, and 20 lines in a collapsed helper.
+- Use mistakes that a sensible person would make, and let no naive code survive into the right version. An elective may instead explain
+  the protocol first, under "How it works".
+- Give the protocol's class the names that the exercise uses. Copying the page's code may pass only the exercise's early stages.
+- An experiment builds its own cluster. Mention a helper or a drawing call only if the reader must type it, and give an argument that is
+  not obvious a comment in the cell.
+- Use the field's terms, in outputs too. A meaning in the table of words must make sense without the row above it.
+- A unit's last stop, such as 19u, has problems instead of an exercise, and no table of words.
+- A session of the crash course must fit into two hours, with its exercise at the top of its range.
+"""
 
 import re
 from collections.abc import Iterator

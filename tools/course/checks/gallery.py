@@ -34,6 +34,9 @@ SITE = Step("gallery-site", "writing the site",
 
 def parser() -> Parser:
     parser = Parser("gallery", "show each mutant and unfinished stage as the exercise screen does")
+    parser.epilog = ("The pictures go into target/gallery/, and replace those of the last run; incidents get only text. "
+                     "For a blind trial, give the pictures of --covered to someone who has read only the lesson's core, "
+                     "and ask which event caused the failure. index.html is the key.")
     parser.add_argument("names", nargs="+", metavar="NAME", help="a topic, an exercise, or a route for the exercises of its cores")
     parser.add_argument("--text", action="store_true", help="only print each verdict and story, which needs no browser")
     parser.add_argument("--only", action="append", metavar="ANSWER",

@@ -1,4 +1,7 @@
-"""How long a lesson takes. The build computes the core's reading time; the author estimates the exercise. See docs/lessons.md."""
+"""How long a lesson takes. The build computes the core's reading time; the author estimates the exercise. See docs/lessons.md.
+
+Folds and collapsed code don't count, and a picture takes a minute. All times are estimates: no learners have been timed.
+"""
 
 import json
 import math

@@ -15,7 +15,9 @@ from ..base.paths import COMMAND, ROOT
 NEEDED = 25
 # For a JVM that runs much code, each part briefly: the optimizing compiler would use more of the two cores than it saves.
 SHORT_LIVED = "-XX:TieredStopAtLevel=1"
-#: For work of a few seconds, during which the optimizing compiler would take half of the time: docs/fault-search.md. The flags are in
+#: For work of a few seconds, during which the optimizing compiler would take half of the time. On two cores, this takes about a
+#: quarter off lab 46's checks in a new JVM, and adds up to a tenth to a simulation of millions of events. docs/fault-search.md says how
+#: to time those checks. The flags are in
 #: https://docs.oracle.com/en/java/javase/25/docs/specs/man/java.html#advanced-jit-compiler-options-for-java
 LESS_INLINING = ("-XX:FreqInlineSize=100", "-XX:InlineSmallCode=1000")
 HUGE_PAGES = Path("/sys/kernel/mm/transparent_hugepage/enabled")  # Linux only

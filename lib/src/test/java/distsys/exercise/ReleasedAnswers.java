@@ -14,6 +14,9 @@ import java.util.regex.Pattern;
 /**
  * Every reference answer that an exercise has had. Learners have modelled their answers on these, so each must keep full points.
  *
+ * <p>A fingerprint ignores comments and layout, and {@code ./course test TOPIC --rewrite} adds new
+ * ones. Delete a line only if that answer was never released.
+ *
  * @param folder holds {@code fingerprints.txt}, with a line for each answer, and the notebooks of those that have been replaced
  */
 record ReleasedAnswers(Path folder) {

@@ -32,6 +32,15 @@ import org.junit.jupiter.api.TestFactory;
  * another design, so this also mutates the right answers in {@code right-answers/TOPIC/}. A subclass supplies the harsh runs.
  *
  * <p>At full depth it tries a sample of the mutants; the environment variable {@code DISTSYS_MUTANTS} sets how many for each answer.
+ *
+ * <p>The nightly run always tries the same 50, so set it higher after you change a check. If an
+ * unsafe mutant passes, improve a general run or claim; don't script a run for that bug. An answer
+ * that only throws does not count as unsafe. Methods of nested classes are not edited, so keep a
+ * right answer's logic in its top-level class.
+ *
+ * <p>A subclass uses {@link HarshRuns} if the answer is a {@code Replica} that needs the simulator
+ * and the check's own clients and claims, as in labs 46 and 60. It uses {@link RandomSchedule} for
+ * a small protocol that can be judged from its messages and log lines, as in 41, 42 and 59.
  */
 public abstract class UnsafeMutants {
 

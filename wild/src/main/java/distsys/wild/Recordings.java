@@ -10,7 +10,28 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Runs an experiment on a {@link Release}, or plays its recording where the jars are unavailable. See docs/lessons.md. */
+/**
+ * Runs an experiment on a {@link Release}, or plays its recording where the jars are unavailable.
+ *
+ * <p>The experiment returns one picture or text; what it prints is not recorded. Such cells share
+ * methods, not runs. What a cell does depends on where it is:
+ *
+ * <ul>
+ *   <li>In a learner's notebook with the jars, or with {@code ./course build --vary}, it runs, with
+ *       any edits.
+ *   <li>In a tab, or on a machine that cannot get the jars, it plays the recording, labels it as
+ *       one, and says what running needs.
+ *   <li>{@code ./course build} and CI always play it, so the notebook does not depend on the jars.
+ *   <li>{@code ./course build 47b --samples} runs it, and writes the recording to
+ *       {@code wild/src/main/resources/distsys/wild/recordings/}.
+ *   <li>{@code ./course test --all --fresh} runs it, and fails if the result's text differs from
+ *       the recording's.
+ * </ul>
+ *
+ * <p>Check a lesson's prose against {@link #textOf}, and put claims that need further runs under
+ * {@code if (!Recordings.onlyPlays())}. A course of your own can borrow such a lesson, but cannot
+ * add recordings.
+ */
 public final class Recordings {
 
     /** Learners {@code RUN}. The build chooses one of the others: tools/course/authoring/samples.py. */

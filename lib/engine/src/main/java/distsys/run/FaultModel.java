@@ -24,9 +24,14 @@ public final class FaultModel extends Copyable<FaultModel> {
         DELAY,
         /** Messages arrive again later. */
         DUPLICATION,
-        /** A node crashes between two handlers, and restarts with its disk. */
+        /**
+         * A node crashes between two handlers, and restarts with its disk. All may crash together.
+         */
         CRASH,
-        /** The same in the middle of a handler, before any of its sends and syncs. */
+        /**
+         * The same in the middle of a handler, before any of its sends and syncs. Together with
+         * {@link #CRASH}, it also strikes during recovery.
+         */
         CRASH_IN_HANDLER,
         /** A node pauses, or only its timers are late. */
         PAUSE
@@ -76,7 +81,13 @@ public final class FaultModel extends Copyable<FaultModel> {
         return with(copy -> copy.mortal = nodes.stream().sorted().distinct().toList());
     }
 
-    /** No single fault lasts longer than this; three hours if not set. */
+    /**
+     * No single fault lasts longer than this; three hours if not set.
+     *
+     * <p>Most faults last about as long as the program's timeouts. Hours of heartbeats would take
+     * millions of steps, so in most outages of over a minute no timer fires. That includes a
+     * client's timers, and holds even without {@link Failure#PAUSE}.
+     */
     public FaultModel lastingAtMost(Duration time) {
         return with(copy -> copy.longest = positive(time));
     }

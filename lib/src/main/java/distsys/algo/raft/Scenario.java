@@ -27,6 +27,41 @@ import java.util.stream.IntStream;
  * }</pre>
  *
  * <p>The servers are called S1, S2, … as in the paper, unless {@code servers} gives them other names.
+ *
+ * <p>These commands set a story up:
+ *
+ * <ul>
+ *   <li>{@code servers 5} or {@code servers S1 a b} starts a story with S1 to S5, or with servers
+ *       of these names.
+ *   <li>{@code servers 5 that count entries of older terms} does the same with servers that break a
+ *       rule: see {@link #with}. {@code ScenariosTest} lists the rules that our stories can break.
+ *   <li>{@code option preVote} turns on one of the {@link Options}. The others are
+ *       {@code checkQuorum}, {@code conflictHints}, {@code noOp}, {@code singleServerChanges} and
+ *       {@code snapshotEvery N}. With {@code option servers N}, only the first N belong to the
+ *       cluster at the start.
+ *   <li>{@code log S1 1 1 4} starts S1 with log entries from these terms. Every server knows the
+ *       latest term in any log.
+ * </ul>
+ *
+ * <p>These play it:
+ *
+ * <ul>
+ *   <li>{@code elect S1}: S1's election timeout expires and all messages arrive. S1 must win.
+ *   <li>{@code time out S1}: its election timeout expires.
+ *   <li>{@code heartbeat S1}: this leader's next heartbeat is due.
+ *   <li>{@code silence at S1 S2}: these servers stop hearing from their leader, which matters with
+ *       {@code preVote} and {@code checkQuorum}.
+ *   <li>{@code put x 1 on S1}, {@code get x on S1}: a client sends a request to S1.
+ *   <li>{@code change servers to S1 S2 on S1}, {@code transfer leadership from S1 to S2}: an
+ *       administrator sends a request to S1.
+ *   <li>{@code deliver}, {@code deliver from S1 to S2 S3}: the messages that are waiting now
+ *       arrive, on all links or only on these. The responses to them wait.
+ *   <li>{@code settle}: messages arrive until none are waiting.
+ *   <li>{@code cut S1 S2 | S3}: messages between the parts are lost until {@code heal}. A server
+ *       that is in no part is isolated.
+ *   <li>{@code crash S1}, {@code restart S1}: a server loses its memory, or restarts from its disk.
+ *   <li>{@code logs} shows every log as a row of terms.
+ * </ul>
  */
 public final class Scenario {
 

@@ -21,7 +21,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** The stages of all exercises, and the worked solutions that the build has made from lessons/stages. */
+/**
+ * The stages of all exercises, and the worked solutions that the build has made from
+ * lessons/stages.
+ *
+ * <p>Each solution must pass its stage and fail the next. So must the answers in
+ * {@code from-the-core/}, which were written by a model that had seen only the lesson's core and
+ * the stages' tasks.
+ */
 class StagesTest {
 
     private static final Path FROM_THE_CORE = Path.of("src", "test", "resources", "from-the-core");

@@ -84,6 +84,10 @@ public interface Exercise {
      * A short run of the learner's class that questions can be asked about: few nodes, some twenty messages, fields whose names the lesson
      * uses. Only for an exercise that asks for an interface: the fields of a learner's node do not leave the process it is graded in.
      *
+     * <p>Three nodes are enough. The questions are generated from the run: which message increased a number the most, which message gave a
+     * field its value, and which route a piece of news took. An answer is a number from the picture, {@code "#23"}, or a text,
+     * {@code "Hello(4) from n1"}.
+     *
      * @return null if nothing is asked
      */
     default Trace ownRun(Trial<?> trial) {
@@ -96,7 +100,10 @@ public interface Exercise {
     }
 
     /**
-     * The picture with which a failing run opens, such as a timeline or a queue; null for the cluster view, which stays one click away.
+     * The picture with which a failing run opens, such as a timeline or a queue; null for the steps of its story, drawn on lanes.
+     *
+     * <p>Only its still image is shown, and <b>Play</b> or a step button leads to the cluster view. A picture without a still, such as
+     * {@code Beliefs}, is replaced by the lanes.
      *
      * @param marks the events that the check points at
      */
@@ -112,6 +119,8 @@ public interface Exercise {
     /**
      * The one property that an answer needs, besides any stages, to solve the exercise; empty if it needs them all. It is for an exercise
      * whose other points cannot be earned by trying again. Its stages may ask for more than the mark does, so full points don't pass them.
+     *
+     * <p>Incidents have one. Give the last stage of such an exercise a worked solution too.
      */
     default String decisiveProperty() {
         return "";

@@ -35,6 +35,8 @@ public @interface Property {
     /**
      * Faults that the grader adds to the runs that this property simulates. After a seed has passed, it is tried up to twice more, each
      * time with one more of them. A run lasts as much longer as they do, so the property must not assume when it ends.
+     *
+     * <p>This doubles the property's cost. Name only faults that the exercise's text allows.
      */
     Hardship[] despite() default {};
 

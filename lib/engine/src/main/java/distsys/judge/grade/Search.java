@@ -13,6 +13,28 @@ import java.util.function.Predicate;
  * stages. A failure is shown with only the faults that it needs.
  *
  * {@snippet :
+ *
+ * <p>All properties share its runs. These help to write a good scenario:
+ *
+ * <ul>
+ *   <li>Allow only what the task states. For a promise that a model cannot express, {@link #onlyIf}
+ *       discards the runs that break it.
+ *   <li>Don't demand progress of a run that has used up its events early. To ask very often breaks
+ *       no rule.
+ *   <li>End a run as soon as the system has recovered, with {@link Trial#endingWhen}.
+ *   <li>Limit outages with {@link distsys.run.FaultModel#lastingAtMost} if a right answer's
+ *       messages grow during one, as in lab 60. {@code ./course grade} ends a submission that sends
+ *       64 MB in one run.
+ *   <li>Aim the requests with {@link distsys.run.FaultModel#cueing} if their timing matters.
+ *   <li>Set {@link distsys.run.FaultModel#timingOutAfter} if an answer may count ticks instead of
+ *       setting one timer.
+ *   <li>If nodes can crash for good, ask {@link Trial#isDead} before you demand anything of one.
+ *   <li>Read only the messages that you need, because their text is written when an event is first
+ *       read. {@code ofKind(Kind.LOG)} writes none.
+ * </ul>
+ *
+ * <p>Script a scenario only for what the search cannot find: an exact deadline or a large size.
+ *
  * @Override public Search<?, ?> search() {
  *     return Search.of(Bank::underFaults).checking("balance", Bank::addsUp)
  *             .checking("answers", Bank::hasAnsweredAll);

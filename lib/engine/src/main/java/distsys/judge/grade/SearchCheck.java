@@ -19,7 +19,12 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Runs a {@link Search} for one property and one seed. All properties share its runs. */
+/**
+ * Runs a {@link Search} for one property and one seed. All properties share its runs.
+ *
+ * <p>A check spends its steps on its first few seeds, in equal portions. The check that counts has
+ * more portions of the same size, so a seed gives the same search in both.
+ */
 final class SearchCheck<T, R> implements Consumer<Trial<T>> {
 
     /** The check that counts searches on up to this many times as many seeds. */

@@ -136,7 +136,12 @@ public final class Trial<T> {
         return length;
     }
 
-    /** A new object of the learner's class. Only its calls are the learner's; what else throws is ours. */
+    /**
+     * A new object of the learner's class. Only its calls are the learner's; what else throws is ours.
+     *
+     * <p>Each object iterates over {@code Set.of} and {@code Map.of} in a different order, as it would in another JVM. Compare two to catch
+     * an answer that depends on that order. This covers cells and submissions, but neither mutants nor the order of identity hashes.
+     */
     public T make(Object... arguments) {
         return subject.make(arguments);
     }

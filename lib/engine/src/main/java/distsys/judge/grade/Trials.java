@@ -97,6 +97,9 @@ public final class Trials<T> {
     /**
      * Checks this, too, once, if the property holds on every run of {@link #each}: what needs no seed, such as every order of events of a
      * small system. To be called before {@code each}.
+     *
+     * <p>It also suits one scripted scenario, such as an outage of an hour or 1,100 open requests. If that run is large, turn off the
+     * recording of fields with {@code withKeep(Settings.KEEP, false)}.
      */
     public Trials<T> andOnce(Consumer<Trial<T>> exhaustive) {
         once = exhaustive;
@@ -106,6 +109,11 @@ public final class Trials<T> {
     /**
      * Checks this on every run, too, but only once {@link #each} has held on all of them, and not in stages. It is for a random search,
      * whose failures take longer to read than those of a scripted run. To be called before {@code each}.
+     *
+     * <p>Use it for states that even the {@link Search} seldom reaches, such as two candidates of one term, and only for safety properties.
+     * Given a nemesis, {@code trial.run} lets it choose each fault and {@linkplain distsys.run.sim.Steering#holdTimers hold timers back}.
+     * Lab 46's {@code Plots} do that, and assume nothing about an answer's messages. {@code DenseFaults} draws a plan beforehand instead,
+     * as in lesson 42.
      */
     public Trials<T> andThen(Consumer<Trial<T>> randomSearch) {
         search = randomSearch;
@@ -115,6 +123,8 @@ public final class Trials<T> {
     /**
      * Fails the property, too, if on none of its runs the answer {@linkplain Trial#acted() did} anything of the kind that it judges:
      * silence breaks no promise, and keeps none. To be called before {@code each}.
+     *
+     * <p>The report then shows the property as not tested yet, and it earns nothing.
      *
      * @param idle what never happened, after the words "on none of 40 runs": {@code did your node send anything}
      */

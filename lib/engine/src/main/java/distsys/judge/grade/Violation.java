@@ -97,6 +97,8 @@ public final class Violation extends Error {
     /**
      * Puts the step with this event into the failure's story.
      *
+     * <p>The more events you name, the fewer are guessed; from five on, only faults are added. The picture repeats a short remark.
+     *
      * @param event  is ignored if null, so a search that has found nothing needs no special case
      * @param remark a sentence on why it matters, which must be true for any answer; may be empty
      */
@@ -104,7 +106,13 @@ public final class Violation extends Error {
         return event == null ? this : with(clues.withEvent(event.seq(), remark));
     }
 
-    /** The same for the table of calls, which ends with the last that is named. {@code call} is from {@link Trial#lastCall}. */
+    /**
+     * The same for the table of calls, which ends with the last that is named. {@code call} is from {@link Trial#lastCall}.
+     *
+     * <p>A check that calls the answer directly, without a run, gets this table instead of a story. It shows the last call and those that
+     * prepared it, with their results and what they changed. Only the last 300 calls are recorded, and a change beyond the first 4,000
+     * characters of a field is missed.
+     */
     public Violation becauseOfCall(long call, String remark) {
         return with(clues.withCall(call, remark));
     }

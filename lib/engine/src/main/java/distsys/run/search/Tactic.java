@@ -2,13 +2,19 @@ package distsys.run.search;
 
 /**
  * The two kinds of chain, each of which finds bugs that the other misses. These numbers, and most
- * of the weights in {@link Move}, were chosen by how many failures per step they cause in the
- * course's hardest wrong answers: docs/fault-search.md.
+ * of the weights in {@link Move}, were chosen by an evolution strategy, for the most failures per
+ * step in the hardest mutants of lessons 41, 46 and 59.
+ *
+ * <p>There is no coverage feedback, because it found nothing more in a prototype. Neither did extra
+ * faults at rare events, or the loss of one message type throughout a run.
  */
 enum Tactic {
     /** A few quick faults at single messages and syncs, for bugs within one exchange. */
     SKIRMISH(2, 24, 600, 0.5, 0.1, 10, 0.3),
-    /** One split after another, each at a milestone, for bugs that need several leaders. */
+    /**
+     * One split after another, each at a milestone, for bugs that need several leaders. Each takes
+     * the majority away from the node that last sent to several others.
+     */
     SIEGE(20, 130, 1_000, 0.6, 0.85, 110, 0.9);
 
     /** The bounds of a chain's length in moves, and its limit in steps. */

@@ -9,7 +9,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The numbered steps that led to a failure. Styles are inline, for untrusted notebooks; live/view.js makes the steps clickable. */
+/**
+ * The numbered steps that led to a failure. Styles are inline, for untrusted notebooks;
+ * live/view.js makes the steps clickable.
+ *
+ * <p>{@link LeadUp} chooses the steps, {@link StepText} and {@link ValueText} word them, and
+ * {@link FailureLanes} draws them. {@link CallTable} takes its place for a failure outside a
+ * cluster.
+ *
+ * <p>A click on a step shows its code. No line is blamed unless it threw, because the step that
+ * reveals a mistake is often not the one that made it.
+ */
 final class FailureStory {
 
     static final String MUTED = "color:" + Tokens.MUTED, RED = "color:" + Tone.HARM.strong();
