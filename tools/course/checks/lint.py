@@ -1,6 +1,7 @@
 """./course lint: checks the files that are newer than these checks; docs/lint.md says for what.
 
 ruff and mypy read Python, javac's own lints and Checkstyle read Java. The older files, listed in EXEMPT, are left alone.
+Lessons are named like Java files but are texts for JShell, so the notebook build checks their code.
 """
 
 import json

@@ -31,6 +31,8 @@ TIMES = LOGS / "times.txt"
 
 def parser() -> Parser:
     parser = Parser("test", "run the tests: docs/checks.md")
+    parser.epilog = ("A class that you name runs with its slow cases. Only the edited files are "
+                     "compiled for it, unless a signature or a constant has changed.")
     parser.add_argument("topics", nargs="*", metavar="TOPIC",
                         help="only this: a package of distsys.algo or distsys.exercise, such as clock, at full depth and with the lessons "
                              "that use it; one test class, such as FaultPlanTest; or a browser test, such as room.spec.mjs")

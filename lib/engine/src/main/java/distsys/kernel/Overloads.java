@@ -13,7 +13,8 @@ import jdk.jshell.SnippetEvent;
 /**
  * To JShell, a method with edited parameter types is a new overload, so calls may still reach the
  * old code. If the front end says which cell runs, we drop the old method. Otherwise we can only
- * guess that a cell is an edit of an earlier one, which is enough for a note.
+ * guess that a cell is an edit of an earlier one, which is enough for a note. JupyterLab names the
+ * cell, as {@code cellId} in the request's metadata.
  */
 final class Overloads {
 

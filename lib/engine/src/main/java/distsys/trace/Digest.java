@@ -11,6 +11,9 @@ import distsys.trace.hidden.DigestedLine;
  * <p>A strict digest hashes the canonical text of every message and timer, and writing that text takes longer than the rest of an event.
  * Hashing the fields directly would change every strict digest that users have saved. The text costs nothing extra in a run that keeps its
  * events, and is written only once for a record without components.
+ *
+ * <p>How many events or fields a run keeps does not matter either, with one exception. A strict digest depends on {@code keeping(n)}
+ * if a node cancels a timer with a value that equals the timer's but has another text.
  */
 public final class Digest {
 

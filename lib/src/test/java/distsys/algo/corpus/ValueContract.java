@@ -20,6 +20,16 @@ import java.util.concurrent.atomic.AtomicReference;
  * One contract for all eleven copiers and encoders: each is faithful to a value, or says in a
  * sentence that it is not. Most are package-private, so a test in each one's package calls
  * {@link #check}.
+ *
+ * <p>A new kind of value needs a row in the table, and these classes must then handle it:
+ *
+ * <ul>
+ *   <li>{@code trace.Canon} writes its text.
+ *   <li>{@code run.wire.Codec}, {@code run.live.Values}, {@code run.maelstrom.Stored} and
+ *       {@code judge.submissions.Wire} encode it. They share {@code trace.records.RecordType}.
+ *   <li>The explorer and {@code serve} each have an {@code Encoder} of their own.
+ *   <li>{@code DeepCopy}, {@code Copier}, {@code Transfer} and {@code Freezer} copy it.
+ * </ul>
  */
 public enum ValueContract {
     DISK(Kept.STATE), EXPLORER(Kept.STATE), RULE_SWITCH(Kept.STATE), FREEZER(Kept.STATE),

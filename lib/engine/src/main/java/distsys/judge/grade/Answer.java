@@ -10,7 +10,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** A learner's class for an exercise. Checking it gives an {@link Attempt}, and saves what was achieved. */
+/**
+ * A learner's class for an exercise. Checking it gives an {@link Attempt}, and saves what was
+ * achieved. There are three ways to check it:
+ *
+ * <ul>
+ *   <li>{@link #grade} serves {@code grade(…)} and {@code ./course grade FILE}.
+ *   <li>{@link #check} serves the button "Check" on an exercise's screen.
+ *   <li>{@link #submit} serves {@code submit(…)} and the button "Run the longer check".
+ * </ul>
+ *
+ * <p>A class that is marked {@link FromThePaper} gets no stages and no hints. If it passes the
+ * visible check, it passes all stages.
+ */
 final class Answer {
 
     final Exercise exercise;

@@ -42,6 +42,20 @@ import java.util.function.Supplier;
  * The run that is shown for one property: the one in which it failed, or one in which it holds. It is repeated to record the learner's
  * lines, or to judge it again with the learner's changes. No points come of it. Changes work if the property made the run through
  * {@link Trial#run}, but not for the explorer's runs and workloads.
+ *
+ * <p>What the debugger records depends on the finding:
+ *
+ * <ul>
+ *   <li>If its trace comes from the simulator, the explorer or a workload, the run with the same
+ *       digest is recorded. It opens at the {@link DecisiveStep}, or where a handler failed.
+ *   <li>If the check calls the answer after that run, the last calls are recorded too. They appear
+ *       under "Calls after the run".
+ *   <li>If it has no trace, one that the check wrote itself, or one in which no handler calls the
+ *       answer, only the last calls to the answer are recorded. They open at the last one.
+ * </ul>
+ *
+ * <p>Only classes with a known source are recorded, which in a notebook are those of its cells.
+ * That includes an answer that only implements an interface, and leaves out the check's own nodes.
  */
 final class CheckedRun implements Experiment {
 

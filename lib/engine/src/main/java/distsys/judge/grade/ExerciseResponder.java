@@ -12,7 +12,26 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Answers the buttons of a report and of an exercise's screen. docs/grader-inside.md lists the questions. */
+/**
+ * Answers the buttons of a report and of an exercise's screen, which asks under the name
+ * {@code exercise}. Each question has the fields {@code exercise} and {@code do}, and any answer
+ * may be {@code {"problem": sentence}}. These are the values of {@code do}:
+ *
+ * <ul>
+ *   <li>{@code check} may take {@code stage}, {@code class} and {@code source}. The answer has
+ *       {@code passed}, {@code solved}, {@code label}, {@code headline}, {@code detail},
+ *       {@code stages}, {@code rows}, and the key of the row that is {@code shown}.
+ *       {@link CellClasses} finds the class, so nothing is compiled.
+ *   <li>{@code submit} may take {@code class}, and has the same answer. With {@code asReport}, the
+ *       answer is the report's {@code html} instead.
+ *   <li>{@code run} takes a row's {@code key} or a passed {@code stage}, and gives {@code html}.
+ *   <li>{@code hint} takes a {@code key}, and gives {@code allHints} and the {@code hints} that are
+ *       uncovered so far: one more than before, unless a {@code count} is given.
+ *   <li>{@code solution} may take a {@code stage}, and gives {@code solution} and {@code yours}.
+ *   <li>{@code passed} takes a {@code stage}, and gives the last {@code source} that passed it.
+ *   <li>{@code next} gives a {@code sentence} on what remains, and where to go.
+ * </ul>
+ */
 public final class ExerciseResponder implements Responders.Responder {
 
     private static volatile Function<String, ObjectNode> next = _ -> problem("To see what comes next, run progress().");

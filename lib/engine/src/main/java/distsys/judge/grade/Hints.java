@@ -7,7 +7,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Chooses the hints for a failed property. A wrong hint costs a learner more than a general one, so in doubt the general one wins. */
+/**
+ * Chooses the hints for a failed property. A wrong hint costs a learner more than a general one, so in doubt the general one wins.
+ *
+ * <ul>
+ *   <li>A failure that {@linkplain Mistakes#fitting matches a mutant} gets the mutant's hints, and then the property's last.
+ *   <li>Any other violation gets the property's hints. If it has none, two are made from its kind and its rules or sentence.
+ *   <li>If a violation of another property stopped the run, the first hint points to that property, whose hints follow.
+ *   <li>Code that is not written yet, or does nothing, gets a hint on how to start, and then the property's from the second on.
+ *   <li>Code that throws, loops, sleeps or shares a static field gets the {@link CodeHints} for that cause.
+ *   <li>A run that uses up its events, and a class that could not be run, have fixed hints.
+ * </ul>
+ *
+ * <p>{@code HintsTest} tests the choice, and that each of our properties has at least two hints.
+ */
 final class Hints {
 
     private static final String NOT_WRITTEN = "The check reached a method that is not written yet. Replace its line "

@@ -23,7 +23,10 @@ import java.util.stream.Stream;
  */
 final class Store {
 
-    /** Its name in the results folder. */
+    /**
+     * Its name in the results folder. Besides a JSON file for each result, it holds the last
+     * finished run's marks, a copy of the list of students, and the digests of the written files.
+     */
     static final String FOLDER = "results";
 
     private static final ObjectMapper JSON = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);

@@ -417,7 +417,12 @@ public final class Search {
             resolve();
         }
 
-        /** @return false if the table became too full for all its successors: then it is still to be expanded */
+        /**
+         * The hot loop; {@link Search#steps(int[], Successors)} is the plain version. This one updates the hash incrementally and looks
+         * up successors in batches, so that their cache misses overlap.
+         *
+         * @return false if the table became too full for all its successors: then it is still to be expanded
+         */
         private boolean expand(int position, int[] chunk, int offset) {
             long before = generated + pending;
             if (settling != null) {
