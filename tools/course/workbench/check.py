@@ -20,6 +20,10 @@ def parser() -> argparse.ArgumentParser:
     parser.add_argument("--data", default="", help="register, cas-register, kv, queue, stack, set, counter, …; without it recognised by the functions called")
     parser.add_argument("--format", default="", help="edn, json, etcd or kv; without it recognised by how the file begins")
     parser.add_argument("--json", action="store_true", help="nothing on stderr but what is wrong with a file")
+    parser.epilog = ("Limits: causal and pram can judge about 3,000 operations. sequential searches 2,000,000 states, which is about "
+                     "10,000 operations of five clients. Beyond that the verdict is unknown. linearizable and the models of transactions "
+                     "judge 100,000 operations in seconds. They too may give up when some fifty clients are active at the same time, "
+                     "either with cas or with rw-register transactions that do not take effect in the order in which they complete.")
     return parser
 
 

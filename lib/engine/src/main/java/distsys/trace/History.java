@@ -12,6 +12,39 @@ import java.util.function.Predicate;
  * What clients saw: their operations, in the order of the calls. It is all that a consistency model speaks about
  * (Herlihy and Wing, "Linearizability: a correctness condition for concurrent objects", TOPLAS 1990, section 2).
  *
+ * <h2>Histories in files</h2>
+ *
+ * <p>{@code ./course check} reads these formats. A file may be compressed with gzip, and encoded as UTF-8 or UTF-16.
+ * <ul>
+ *   <li><b>EDN:</b> maps such as <code>{:type :invoke, :process 0, :f :read, :value nil}</code>, one after another, in a vector or in a
+ *       list. A map without {@code :f} is a transaction.
+ *   <li><b>JSON:</b> objects with the same keys, one per line, indented, or in an array.
+ *   <li><b>A log:</b> Jepsen's {@code history.txt}, or its {@code jepsen.log}, in which lines from other loggers are skipped.
+ * </ul>
+ *
+ * <p><b>Order.</b> Events normally have the order of their lines. If every event has its own {@code index}, that decides instead.
+ * Otherwise, if the times contradict the order of the lines, the times decide, and the result says so. A {@code time} is in nanoseconds, or
+ * in seconds if it has a decimal point; a date works too. If the verdict depends on which of two events with the same time came first, it
+ * is {@code unknown}.
+ *
+ * <p><b>Many objects.</b> If a history covers several objects, every operation has a key, either next to the value ({@code :key "x"}) or in
+ * front of it ({@code [x 1]}).
+ *
+ * <p><b>Values.</b> Numbers are equal if their values are: 5, 5.0 and 5N. A keyword equals the text of its name. {@code nil}, {@code ""},
+ * {@code not-found}, {@code null}, or Maelstrom's error 20 as a response, mean that there is no value, unless an operation in the history
+ * writes that word.
+ *
+ * <p><b>Transactions.</b> If every value is a list of micro-operations, such as {@code [[:w 1 7] [:r 2 nil]]}, the operations are
+ * transactions, whatever {@code :f} calls them. Models of single operations, such as {@code linearizable}, do not judge them.
+ *
+ * <p><b>Failures.</b> {@code :fail} means that an operation did not happen. It gives no reason, so it reveals nothing about the object.
+ * There is one exception: in the logs of Jepsen's first etcd test, whose lines begin with {@code INFO jepsen.util}, a {@code :cas} that
+ * failed without an error found another value in the register.
+ *
+ * <p><b>Runs of the workbench.</b> {@code --model broadcast}, or the name of another workload, judges a run's {@code history.jsonl} as the
+ * run itself did. For {@code lin-kv} you can also use {@code linearizable}, and for the transaction workloads {@code serializable} and
+ * related models. Events that are not client operations, such as the death of a node, are known only to the run itself.
+ *
  * @param operations in the order of the calls; {@link Operation#index()} is the place in this list
  */
 public record History(List<Operation> operations) {

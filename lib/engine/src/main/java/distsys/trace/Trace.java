@@ -13,6 +13,10 @@ import java.util.TreeMap;
  *
  * <p>The trace of a long run {@linkplain #isCutOff is cut off}. A question whose answer depends on the missing events is refused.
  *
+ * <p>In such a trace, {@link #events}, {@link #keptOfKind} and {@link #end} cover the part that was kept, as do a run's {@code causality()}
+ * and its saved files. {@link #ofKind} refuses, and so do a run's {@code history()}, {@code logBook().lines()} and {@code why(…)} if they
+ * need the missing events. If the kept part is enough, use {@link #asFarAsKept}, as the checks of exercises do.
+ *
  * @param settings  what makes the run again, in words: seed, latency, faults, … Order is kept.
  * @param nodes     the nodes, by index
  * @param events    what happened, by {@link Event#seq()}
@@ -72,7 +76,24 @@ public record Trace(Map<String, String> settings, List<NodeId> nodes, List<Event
         return !isExplored() ? Times.text(nanos) : nanos == 0 ? "start" : "step " + Times.number((double) nanos / STEP);
     }
 
-    /** The text form of this trace; {@link #parse} reads it back, equal. */
+    /**
+     * The text form of this trace; {@link #parse} reads it back, equal.
+     *
+     * <p>docs/traces.md has an example and explains the columns. The finer points are:
+     * <ul>
+     *   <li>Text that would break the format, such as a line break, a bar or a space at either end, is put in quotes after a tilde, with
+     *       Java's escapes: {@code ~"two\nlines"}.
+     *   <li>A crash inside a handler says what it prevented: {@code before sync}, or {@code before sending Hello(clock=1) to B}.
+     *   <li>{@code disk["key"]} is what the node's disk holds. {@code 2 (not synced; durable 1)} will be 2 or 1 after a crash, and
+     *       {@code deleted (not synced; durable 1)} will be nothing or 1.
+     *   <li>The header line {@code clock B} gives the time from which it applies, what B's clock showed then, and its drift. Further
+     *       periods follow after semicolons. A node without such a line has a clock that shows the true time.
+     *   <li>A run with the header line {@code explored} was found by the explorer, which knows the order of events but no times. Each
+     *       millisecond is then one step.
+     * </ul>
+     *
+     * <p>The other formats are described at {@link TraceJson}, {@link TracePacked} and {@link TraceShiViz}.
+     */
     public String toText() {
         return TraceText.write(this);
     }

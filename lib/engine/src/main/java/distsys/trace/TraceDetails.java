@@ -19,6 +19,15 @@ import java.util.function.BiConsumer;
  * What an engine knows about a run beyond its events: the class of each node, when each timer was due, and why each message was lost.
  * Runs that keep their nodes' fields record these among the {@linkplain Trace#settings settings}, so they are no part of the digest and
  * every format carries them. A trace may lack any of them, and an entry that cannot be read counts as missing.
+ *
+ * <ul>
+ *   <li>{@code node classes} has each class with its number of nodes, in the order of the nodes:
+ *       {@code Raft=5 Script=1}.
+ *   <li>{@code timers due} has, for each timer that never fired, the event that set it and its
+ *       deadline in nanoseconds: {@code 12=250000000}.
+ *   <li>{@code lost because} has, for each lost message, the event and one of {@code network},
+ *       {@code partition}, {@code down} and {@code chosen}: {@code 40=down}.
+ * </ul>
  */
 public final class TraceDetails {
 

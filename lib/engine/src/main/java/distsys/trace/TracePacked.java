@@ -3,7 +3,11 @@ package distsys.trace;
 import java.util.regex.Pattern;
 import java.util.zip.DataFormatException;
 
-/** A trace as one word, for a chat or a string in a program: {@code dst1:}, then its text form, packed. Pages that show a trace carry it so. */
+/**
+ * A trace as one word, for a chat or a string in a program: {@code dst1:}, then its text form, packed. Pages that show a trace carry it so.
+ *
+ * <p>The text is compressed with zlib (RFC 1950), and then encoded in base 64.
+ */
 public final class TracePacked {
 
     private static final String MARK = "dst1:";
