@@ -29,6 +29,16 @@ import java.util.Set;
 /**
  * Prepares a class for recording. Each method keeps its code, behind one test that leads to a {@link ProbedCopy} during a recording.
  * So loops cost what they did, and methods stay small enough to be inlined.
+ *
+ * <p>A constructor holds its copy inside itself, and is recorded from the moment {@code super(…)}
+ * returns. The class also carries its own {@link ProbeTable}, so no table outlives it.
+ *
+ * <p>These get no probes, and their lines are never marked as not run: static initializers,
+ * {@code equals}, {@code hashCode}, {@code toString}, a record's accessors and one-line
+ * constructors, and a method whose copy would exceed the JVM's limits.
+ *
+ * <p>The kernel adds probes last, after {@code ClassFiles} has kept the class file. So node
+ * processes, Spark and everything that inspects bytecode see the class without them.
  */
 public final class Probes {
 

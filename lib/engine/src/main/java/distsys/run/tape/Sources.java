@@ -6,7 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
 
-/** The sources that the debugger may show. Whoever loads a class with {@link Probes} registers its source; nothing else is recorded. */
+/**
+ * The sources that the debugger may show. Whoever loads a class with {@link Probes} registers its
+ * source; nothing else is recorded.
+ *
+ * <p>The kernel's {@code CellSources} registers each version of a snippet under its class name, so
+ * an old object shows its old text.
+ */
 public final class Sources {
 
     private static final Map<ClassLoader, Map<String, List<Source>>> BY_LOADER = new WeakHashMap<>();

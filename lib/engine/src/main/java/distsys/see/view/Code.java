@@ -20,6 +20,10 @@ import java.util.TreeMap;
 /**
  * A recording as JSON for {@code code/tape.js}, which names the columns of each list. It also has what the debugger needs to know of the
  * run and the film lacks, so that a film is the same with and without source.
+ *
+ * <p>The JSON travels apart from the film, so an ordinary view carries neither the recording nor
+ * the debugger's script. Among the scripts in {@code code/}, {@code tape.js}, {@code moment.js} and
+ * {@code questions.js} are the model, and {@code listing.js} and {@code pane.js} draw it.
  */
 final class Code {
 
