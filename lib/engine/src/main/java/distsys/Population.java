@@ -7,7 +7,26 @@ import distsys.see.view.PopulationScene;
 import java.time.Duration;
 import java.util.List;
 
-/** Many nodes as dots that change state: see {@link Run#population(String)}. Each method returns a new picture. */
+/**
+ * Many nodes as dots that change state: see {@link Run#population(String)}. Each method returns a
+ * new picture.
+ *
+ * <p>Each node that has the field is a dot, and four snapshots are drawn below. Each state has a
+ * shape and a colour; from the fourth on, states share them. A curve on a log axis counts the
+ * running nodes that are still in the <em>initial state</em>, which is the commonest one at the
+ * start.
+ *
+ * <p>By default there are up to 50 samples, at round times, and the player's track ends at the last
+ * change. A simulated run is repeated to take the samples, so its trace may be cut off or lack
+ * fields. Live, shrunk, explored and replayed runs need their whole trace.
+ *
+ * <p>The still shows the moment at which half of the nodes have left the initial state or, with two
+ * runs, at which the first has none left in it. If some nodes never leave it, the still shows the
+ * end. {@link #at(Duration) at} chooses another moment.
+ *
+ * <p>Above 1,200 nodes, the dots are an evenly spaced selection, and the picture says so. The
+ * numbers and the curve still count every node. The limit is 20,000 nodes.
+ */
 public final class Population implements Shown {
 
     private final List<Census> runs;

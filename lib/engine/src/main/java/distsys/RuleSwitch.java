@@ -15,6 +15,33 @@ import java.util.stream.Collectors;
 /**
  * The same scenario with a rule off and on: see {@link Lab#ruleSwitch}.
  *
+ * <p>Each side has a verdict and a picture, which depend on what the scenario returns.
+ * {@link #check} and {@link #show} override them.
+ * <ul>
+ *   <li>A run is judged by whether it failed, and shown as its space-time diagram.
+ *   <li>An exploration is judged by whether its claims hold, and shown as its {@code verdict()}.
+ *   <li>Any other value has no verdict, and is shown as it is.
+ *   <li>A scenario that throws, fails an {@code assert} or never ends without the rule has failed,
+ *       and its message is shown.
+ * </ul>
+ *
+ * <p>The lines are really removed. Their class is compiled again, and the scenario gets a second
+ * copy of the subclasses and methods that it uses. Your own classes and earlier runs stay as they
+ * are. After an edit, run the switch's cell again.
+ *
+ * <p>Variables are copied if they hold numbers, strings, records or lambdas, or arrays and
+ * collections of those. So create a cluster or a node inside the scenario, or in a method.
+ * Variables that share an object share its copy. In the copy, static fields start from their
+ * initial values. One sentence replaces the result if a variable cannot be copied, if no line has
+ * the mark, or if the class does not compile or link without it.
+ *
+ * <p>Both sides have the same seed, but a rule that changes what is sent can shift later random
+ * delays and losses. For a fair comparison, give faults fixed times.
+ *
+ * <p>The switch works in the course's kernel, installed or in a tab. Nodes that run in processes of
+ * their own always have the rule. Its buttons need neither Java nor a script, and print shows both
+ * sides. Pictures that exceed 175 KB together become text.
+ *
  * @param <T> what the scenario returns
  */
 public final class RuleSwitch<T> implements Shown {

@@ -18,6 +18,22 @@ import java.time.Duration;
  * that a cut is seen to come and to heal; below, after the chosen step, what each believed of each other. Where it can be stepped through,
  * a belief says what it rests on, and leads to the event in which it began. Works for any node class with a field that maps nodes to
  * something with a status, since it reads the trace alone. Each method gives a new picture.
+ *
+ * <p>The beliefs are read from the first field that maps nodes to an enum, to a record that holds
+ * one, or to a record whose name is a status. {@code run.beliefs("members")} names another field. A
+ * status is {@code ALIVE}, {@code SUSPECT}, {@code DEAD}, {@code LEFT}, or a word such as
+ * {@code FAILED}, {@code FAULTY} or {@code DOWN}, in upper or lower case. A member that is not in
+ * the map is considered alive.
+ *
+ * <p>Click a belief, or press Enter on it, to go to the event in which a member first declared it.
+ * A sentence names that member, the time, and the nodes that passed on the news. A line under a
+ * member's row is solid while it is really down, and dotted while it is paused. With up to twelve
+ * nodes, a diamond marks where a member refutes an accusation: a message raises its field
+ * {@code incarnation}, or it changes its belief about itself.
+ *
+ * <p>If there are more than 32 members, the picture shows those involved in the most changes of
+ * belief, their own or those of others about them. If the output cannot hold every step, each step
+ * covers several events.
  */
 public final class Beliefs extends Copyable<Beliefs> implements Shown {
 

@@ -20,6 +20,23 @@ import java.util.Map;
 
 /**
  * Who was busy with what, and what had to wait for it: a Gantt chart of processors and disks, to scale. Each method gives a new picture.
+ *
+ * <p>{@code run.busy()} needs a simulated run whose nodes request work with
+ * {@code after(Work…, message)}. There is a row for each processor and disk that was given work, up
+ * to the 80 busiest.
+ *
+ * <ul>
+ *   <li><b>A bar</b> is a piece of work. Its kind is the message that ends it, and is shown by a
+ *       colour and a number of white lines. If there are more than four kinds, the fourth covers
+ *       all the others.
+ *   <li><b>A row of changing height</b> replaces bars that are too many to tell apart. It shows the
+ *       fraction of time for which the processor or disk was busy.
+ *   <li><b>Below the line</b> is the amount of work that waits, on the same scale for all rows.
+ *   <li><b>At the right</b> are the time for which it was busy, and the longest wait if any work
+ *       waited.
+ *   <li><b>A cross</b> is a crash. <b>A tinted stretch</b> is the time until the restart, or the
+ *       time in which a node is a straggler.
+ * </ul>
  */
 public final class Busy implements Shown {
 
@@ -102,6 +119,10 @@ public final class Busy implements Shown {
     /**
      * Draws a job that many machines share: a thin row for each, filled in from its last work to the end of the job. A machine that needs
      * over a tenth longer than all the others is marked as the straggler. Of more than 80 machines, a sample is drawn.
+     *
+     * <p>The filling is amber, and the straggler violet. Crosses are crashes, as far as the trace
+     * has kept them. A sample is evenly spaced and includes the slowest machine. Beyond 700 bars,
+     * neighbours are joined. To put two runs on the same scale, use {@link #between}.
      */
     public Busy markSlowest() {
         return new Busy(trace, uses, names, title, subtitle, from, to, end, true);

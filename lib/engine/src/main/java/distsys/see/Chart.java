@@ -29,6 +29,16 @@ import tech.tablesaw.api.Table;
  * }
  *
  * Each method adds to this chart and returns it.
+ *
+ * <p>Colour is for what was measured. Use {@link #paper(String, double[], double[]) paper} and its relatives for a paper's results or a
+ * formula, and {@link #formula} if each of several measurements has a formula of its own.
+ *
+ * <p>The name of a line is written behind its end, with its {@link #number}. Lines that end together are named where they run apart, and if
+ * they never do, their names are stacked. If that fails too, a list below the plot names them all. Bars, bands and clouds of points are
+ * always in that list. A single series without a number needs no name.
+ *
+ * <p>Words are broken into lines, or moved away at the end of a thin line, before they cross anything. Ticks are whole numbers if all
+ * values are. An axis that reaches a million has powers of ten on a log scale, and otherwise words such as "2 million".
  */
 public final class Chart implements Shown {
 
@@ -112,6 +122,9 @@ public final class Chart implements Shown {
     /**
      * How long the slowest take, from the median to the slowest in a thousand. Each further nine has the same room, so that the tail can
      * be seen: {@code Chart.tail("Hedging cuts the tail").y("time (ms)").tail("plain", a).tail("hedged", b)}.
+     *
+     * <p>The axis runs from p50 to p99.9, and a line with fewer than 1,000 values ends earlier. To extend the axis to p99.99, call
+     * {@code xTo(10_000)} before you add the first line.
      */
     public static Chart tail(String finding) {
         Chart chart = of(finding).x("percentile").logX().xFrom(2).xTo(1_000);

@@ -17,6 +17,33 @@ import java.util.stream.Stream;
 /**
  * Logs as aligned rows of blocks, with differences, gaps and duplicates marked: {@code run.logs("log").asBlocks()}. Each method returns a
  * new picture. A misspelled field, more than 50 nodes or a log of more than 200 entries causes an {@link IllegalArgumentException}.
+ *
+ * <p>There is a row for each node that has the list. The field may also be an object that holds a
+ * list, or a key on the disk: {@code "disk.chunk 0"}. The story's {@link RunStory#terms terms},
+ * {@link RunStory#entries(java.util.function.UnaryOperator) entries},
+ * {@link RunStory#select select} and {@link RunStory#between between} apply if they come before
+ * {@code asBlocks()}.
+ *
+ * <ul>
+ *   <li><b>A block</b> is an entry. Equal neighbours are merged if one step wrote them, or if they
+ *       have the same term.
+ *   <li><b>≠</b> marks an entry that differs from the leader's or, without a leader, from the
+ *       commonest one. It is red if the run never has a leader to repair it.
+ *   <li><b>+</b> marks an extra entry, beyond the end of the leader's log.
+ *   <li><b>"gap"</b> is {@code null}, {@code ""} or {@code "·"} in the list, or a number that was
+ *       {@linkplain #alignedBy skipped}.
+ *   <li><b>"missing"</b> means that this copy ends early.
+ *   <li><b>A solid block</b> is a duplicate: separate steps stored equal entries without a term. A
+ *       bracket joins the first pair.
+ *   <li><b>"committed"</b> is the story's commit index, unless {@link #committed} names another
+ *       field.
+ *   <li><b>Grey blocks and hatching</b> mean that the node has crashed. The row shows what it last
+ *       held.
+ * </ul>
+ *
+ * <p>The still shows the end of the run if a gap, a difference or a duplicate remains, and
+ * otherwise the moment at which the copies differ most. If the entries do not fit side by side, the
+ * picture shows those around the first difference, and says how many.
  */
 public final class LogBlocks extends Copyable<LogBlocks> implements Shown {
 
@@ -58,7 +85,10 @@ public final class LogBlocks extends Copyable<LogBlocks> implements Shown {
     /** Takes the still at this time since the start of the run. */
     public LogBlocks at(Duration time) { return with(b -> b.still = trace.lastBy(time.toNanos())); }
 
-    /** Draws only this node's log, above a row for each node that reports the entries it processes with {@code log(entry)}. */
+    /**
+     * Draws only this node's log, above a row for each node that reports the entries it processes
+     * with {@code log(entry)}. The rows show which entries were repeated or skipped.
+     */
     public LogBlocks readersOf(String node) { return with(b -> b.source = node); }
 
     /** Names the field that counts committed entries, on the replica or on a node without a log; {@code "offsets.0"} looks into a map. */
@@ -68,7 +98,10 @@ public final class LogBlocks extends Copyable<LogBlocks> implements Shown {
         return with(b -> b.commit = template);
     }
 
-    /** Says below each entry what its client was told, given the types of the replies. */
+    /**
+     * Says below each entry what its client was told, given the types of the replies. Where there
+     * is no room for words, it writes "ok", "×" or "?".
+     */
     public LogBlocks replies(String success, String... failures) {
         String[] types = Stream.concat(Stream.of(success), Stream.of(failures)).toArray(String[]::new);
         return with(b -> b.replies = List.copyOf(story.types(Set.of(), types)));

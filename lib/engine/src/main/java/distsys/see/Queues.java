@@ -20,7 +20,27 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
-/** Requests that wait, age and expire in front of one server or several. Each method returns a new picture. */
+/**
+ * Requests that wait, age and expire in front of one server or several. Each method returns a new
+ * picture.
+ *
+ * <p>{@code run.queues()} draws the work that waits for each machine, and
+ * {@code run.queues("queue")} the elements of a list or queue field. A single server shows each
+ * request with its age, the oldest nearest the server. Several servers get a row each, with the
+ * history of each queue.
+ *
+ * <p>An element that moves from the field into a timer is in service until the timer fires, and one
+ * that leaves in another way counts as dropped. If no element ever moves into a timer, leaving
+ * counts as being served, and requests that never wait are not seen.
+ *
+ * <p>With {@link #expires(Duration) expires}, expired requests are crossed out, and a single server
+ * also shows useful and wasted work. Work is useful if it ends before its deadline; the reply's
+ * travel time is not counted. With {@link #retry(String) retry}, retries are drawn as squares.
+ *
+ * <p>The run is sampled at 61 instants. In a long queue one mark represents several requests, and
+ * the legend says how many. The limits are 32 servers and, for a field, a trace of 50 million
+ * characters.
+ */
 public final class Queues implements Shown {
 
     private final Trace trace;

@@ -34,6 +34,47 @@ import java.util.stream.Stream;
  * that changed nothing are left out and counted, idle time is folded, and below stands each node's state after the chosen step, with its
  * replicated log if it keeps one. All of it is guessed from the fields' names and values and can be said instead. Works for any node class,
  * since it reads the trace alone. Each method gives a new story.
+ *
+ * <p>{@code run.story()} draws one. {@link SpaceTime#story} does the same for a run that the
+ * explorer found, for a failed property, and for a file:
+ * {@code SpaceTime.of(load("run.txt")).story()}.
+ *
+ * <p>What it guesses, and how to override that:
+ * <ul>
+ *   <li><b>The band on a node's lane</b> shows the field {@code role}, {@code state},
+ *       {@code status}, {@code mode} or {@code phase}, if it has a few named values. Otherwise it
+ *       shows the first field that has such values: an enum, or a sealed interface of records. See
+ *       {@link #colour(String) colour}.
+ *   <li><b>The words on a band</b> are the value in lower case. Blue is only for {@code leader},
+ *       {@code primary}, {@code master}, {@code coordinator}, {@code active} and {@code true}. See
+ *       {@link #naming}.
+ *   <li><b>What nodes say</b> is quoted in up to three lines, unless the band says it already, as
+ *       with "leader of term 2". See {@link #quotes(UnaryOperator) quotes}.
+ *   <li><b>Marks and violations</b> are those of the space-time diagram, and the failure of the
+ *       run. See {@link #mark(long, String) mark} and {@link #relabel}.
+ *   <li><b>A message is left out</b> if it changed nothing at its receiver except the leader's
+ *       {@link #marks(String...) marks}, and led to nothing that did. See
+ *       {@link #hide(String...) hide} and {@link #show(String...) show}.
+ *   <li><b>The log</b> is the field {@code log} or {@code entries}, or else the first list of
+ *       records with a number {@code term}. An object that holds the list can tell how much of the
+ *       log is in a snapshot, with a component such as {@code snapshotIndex} or
+ *       {@code lastIncludedIndex}. See {@link #logs}.
+ *   <li><b>An entry</b> shows its term and its command. If a log is too long, only its last entries
+ *       are drawn. See {@link #terms} and {@link #entries(UnaryOperator) entries}.
+ *   <li><b>The fields beside each role</b> are those that change, and appear only if there is no
+ *       log. Logs that are empty throughout are left out. See {@link #fields(String...) fields}.
+ *   <li><b>The states and logs</b> are those at the end of the run, or where it goes wrong. See
+ *       {@link #select}.
+ * </ul>
+ *
+ * <p>An entry with ≠ differs from the one that the leader of the highest term has at that position.
+ * It gets a red frame if it was committed and the run fails. Idle time is left out where no message
+ * is in flight and the rest of the picture needs the room. In a run that the explorer found, events
+ * are evenly spaced.
+ *
+ * <p>A story has at most 100 steps, and fewer with more than seven nodes. If the run is longer, the
+ * story shows the part around what is selected or marked, or else the beginning. {@link #between}
+ * chooses another part.
  */
 public final class RunStory extends Copyable<RunStory> implements Shown {
 
@@ -212,7 +253,9 @@ public final class RunStory extends Copyable<RunStory> implements Shown {
         });
     }
 
-    /** Draws of each entry its term only, as papers do: more entries fit side by side. */
+    /**
+     * Draws only the term of each entry, as papers do, so that twelve entries fit side by side.
+     */
     public RunStory terms() {
         return with(s -> s.onlyTerms = true);
     }

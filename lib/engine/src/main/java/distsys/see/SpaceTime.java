@@ -41,6 +41,26 @@ import java.util.stream.IntStream;
  *
  * <p>It begins with little detail: {@link #numbered}, {@link #withArguments} and {@link #withFields} add more. Where true time would
  * squeeze messages into vertical strokes, events are spaced {@link #byStep}, and the axis says so; {@link #toScale} prevents that.
+ *
+ * <p>What is drawn by default:
+ * <ul>
+ *   <li>A message is named by its type. It also has its arguments in {@code run.touch()}, and where they tell apart the messages of a
+ *       diagram that has at most twelve. It has either all its arguments or none.
+ *   <li>Only events that are marked, selected, on a cut or on the path of a {@link #why} have numbers.
+ *   <li>The nodes' fields are behind <b>Inspect</b>, which a click on an event opens. The SVG and the PNG leave them out. If a node has
+ *       just one field that changes, its lane is a bar that shows this field.
+ *   <li>Nodes on the same side of a partition are next to each other. A service that receives no messages has no lane.
+ *   <li>A long silence at either end of the time axis is left out, and <b>Inspect</b> says so.
+ * </ul>
+ *
+ * <p>In a crowded diagram, the important labels get room first: violations and marks, crashes, what nodes say, lost messages, and one
+ * message of each type. Up to twelve of each sort are always written, if necessary at the end of a thin line or, on a phone, below the
+ * picture. Other labels that find no room are left out and counted. Arrows bend around labels and the dots of other nodes. If they find no
+ * way around, show less of the run with {@link #between(Duration, Duration)}, {@link #without} or {@link #rows}.
+ *
+ * <p>A run of up to 400 events is drawn in full. For a longer run, the still picture shows 80 events around the one that is selected or
+ * goes wrong. The live picture steps through as many events as fit into a notebook's output, and {@link #page} has them all. Lanes show up
+ * to 100 partitions, and as many crashes and pauses.
  */
 public final class SpaceTime extends Copyable<SpaceTime> implements Shown {
 
@@ -104,6 +124,10 @@ public final class SpaceTime extends Copyable<SpaceTime> implements Shown {
      * Colours each message that contains one of these words, and marks where each node first receives it. With one word, the node's lane
      * is tinted from there. Words are matched whole, and before {@link #saying} rewords anything.
      *
+     * <p>A tinted lane means that the node has received the value, not that it still has it. People have no colours of their own in a
+     * picture that follows values. The picture of a failing run follows the values that its verdict names, if messages carry them as
+     * strings: those in “curly” quotation marks, and words with a digit, such as {@code r2}.
+     *
      * @throws IllegalArgumentException if there are more than three
      */
     public SpaceTime follow(String... values) {
@@ -112,6 +136,12 @@ public final class SpaceTime extends Copyable<SpaceTime> implements Shown {
 
     /**
      * Draws these nodes, or followed values, as another thing: {@code icon("n0 n1", "disk")}.
+     *
+     * <p>The icons are {@code server}, {@code person}, {@code disk}, {@code bank}, {@code shop}, {@code phone}, {@code laptop},
+     * {@code cart}, {@code book}, {@code lamp}, {@code tea} and {@code coffee}. By default a node is a server, unless its name begins with
+     * the name of an icon, as {@code bankA} does, or it is a person. People are recognized by names such as Ann, Bob and {@code client},
+     * and by classes whose names end in {@code Client}. Their lanes go outermost; in a diagram or a story, only if that keeps the arrows
+     * short.
      *
      * @throws IllegalArgumentException if there is no such node or icon, naming those there are
      */
@@ -148,6 +178,9 @@ public final class SpaceTime extends Copyable<SpaceTime> implements Shown {
      * Spaces events by causal step: each message gets room to slant, and long waits are shortened. Without it, that happens only if
      * messages would be squeezed and nothing suggests that durations matter: no {@link #between}, no clock that is off, no pause, and no
      * mark on a timer. A run that the explorer found is in steps already.
+     *
+     * <p>Messages count as squeezed if the median one would be narrower than about 30 pixels. The order of events is kept, and the ticks
+     * give their true times. In a long run, only the part that the still picture shows is spaced by step.
      */
     public SpaceTime byStep() {
         return with(s -> s.spacing = Spacing.BY_STEP);
@@ -264,6 +297,9 @@ public final class SpaceTime extends Copyable<SpaceTime> implements Shown {
     /**
      * Leaves out the events that pass the test: {@code without(e -> e.type().equals("Heartbeat"))}. The others keep their numbers, marks on
      * those that are left out go with them, and the subtitle counts what is shown.
+     *
+     * <p>What a hidden event changed does not appear in the node's fields until that node's next visible event. If that would mislead, add
+     * {@link #withoutFields}.
      */
     public SpaceTime without(Predicate<Event> which) {
         return abridged(Abridged.toEvents(trace, which.negate()));

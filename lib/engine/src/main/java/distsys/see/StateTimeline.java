@@ -27,6 +27,18 @@ import java.util.stream.Stream;
 /**
  * Which state each node was in, what it held and what it waited for, as bars over time. Each method gives a new timeline. Words are
  * templates and messages are patterns, as in the cluster view; a misspelled field or message throws an {@link IllegalArgumentException}.
+ *
+ * <p>{@code run.timeline("role", "term")} draws the values of these fields, for up to 12 nodes.
+ * {@code run.timeline().holds("held").waits("wanted").withWaitGraph()} draws a lane for each node
+ * or transaction, with a bar for each lock that it holds or waits for. A bar that is still open
+ * ends in a point.
+ *
+ * <p>For a server's lock table, write {@code holds("served", "txn.client", "key")} to get a lane
+ * for each client. For a map from key to owner, write {@code holds("owners", "value", "key")}.
+ *
+ * <p>With more than 32 lanes, or more than 120 bars, arrows and marks, one sentence replaces the
+ * picture. Show less with {@link #rows(String...) rows} or {@link #between between}. Words that
+ * find no room are left out of the drawing, but not of its description.
  */
 public final class StateTimeline implements Shown {
 
@@ -139,7 +151,11 @@ public final class StateTimeline implements Shown {
         return with(new LanePlan.Locks(false, field, Template.ofField(who), Template.ofField(key)));
     }
 
-    /** Adds the wait-for graph, in which a waiter waits for every other holder of its key, and marks its first cycle. */
+    /**
+     * Adds the wait-for graph, in which a waiter waits for every other holder of its key, and marks
+     * its first cycle. The mode of a lock makes no difference. The edges have labels if there are
+     * at most four transactions.
+     */
     public StateTimeline withWaitGraph() {
         return with(LanePlan.Flag.WAIT_GRAPH);
     }

@@ -10,7 +10,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** How many messages arrived a second, over the time of a run. It costs a look at each event. */
+/**
+ * How many messages arrived a second, over the time of a run. It costs a look at each event.
+ *
+ * <p>{@code run.throughput("Done")} draws it as a {@link Chart}. If the trace is cut off, the line
+ * ends where the kept events end, and the chart says so.
+ */
 public final class Throughput {
 
     /** The run is cut into pieces of 1, 2 or 5 times a power of ten; there are 25 to 60 of them. */

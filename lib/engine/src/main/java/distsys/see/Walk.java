@@ -26,6 +26,8 @@ import java.util.function.IntPredicate;
  * keys, and back. If the last two steps lead to the same state in the other order, it says so, and takes them in that order. The graph
  * is in the page, so no kernel is needed. What can still be decided is told by shape, by colour and in words: a diamond for more than
  * one value, a circle for the first, a square for the second. Where no scripts run, the start and its steps are a picture.
+ *
+ * <p>A digit chooses a step, and Backspace goes back. A walk has at most 4,000 states. Lesson 40 has an example.
  */
 public final class Walk implements Shown {
 

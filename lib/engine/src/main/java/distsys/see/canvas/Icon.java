@@ -5,7 +5,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The Phosphor icons (MIT licence) that {@code tools/browser/icons.mjs} has converted. */
+/**
+ * The Phosphor icons (MIT licence) that {@code tools/browser/icons.mjs} has converted.
+ *
+ * <p>{@code node tools/browser/icons.mjs} writes {@code icons/outlines.txt}, which is committed, so
+ * that learners need no Node. It uses two pinned packages: Phosphor's own, which has two-tone
+ * machines and solid people in one style, and {@code svgpath}, which turns arcs into the curves
+ * that Java can paint.
+ */
 public enum Icon {
     SERVER, DISK, BANK, SHOP, PHONE, LAPTOP, CART, PERSON, BOOK, LAMP, TEA, COFFEE,
     CROWN, CRASH, WARNING, DONE, REFUSED, WAITING, PLAY, PAUSE, MESSAGE,

@@ -11,7 +11,12 @@ import distsys.trace.Packed;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The start of a {@link WalkGraph} and the steps from it, drawn: what is seen where no script runs. */
+/**
+ * The start of a {@link WalkGraph} and the steps from it, drawn: what is seen where no script runs.
+ *
+ * <p>The live walk has the container {@code .ds-walk}. In it, {@code .dw-steps} has a button for
+ * each possible step, and {@code .dw-now} shows what can still be decided.
+ */
 public final class WalkFigure {
 
     private static final int ROW = 40, LINE = 19, BOX = 330;

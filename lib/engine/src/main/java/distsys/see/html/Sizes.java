@@ -15,6 +15,13 @@ import java.util.regex.Pattern;
 /**
  * One picture, drawn for a wide column, a narrow one and a telephone. The page has one image, the wide drawing, and a style sheet that
  * swaps in another where the letters would become too small. That needs no script; a viewer that strips style sheets shows the wide one.
+ *
+ * <p>JupyterLab is such a viewer for a notebook that it does not trust. If the drawings together
+ * would be too large, the middle one is left out, and then the narrow one.
+ *
+ * <p>An SVG in an {@code <img>} sees none of its page's fonts, so a script lays a live copy over
+ * each still. It does take the page's colour scheme in Chromium. Other browsers are untested, and
+ * so the SVG carries its own background.
  */
 public final class Sizes {
 

@@ -22,6 +22,13 @@ import java.util.stream.Stream;
 /**
  * A diagram as HTML. What everyone gets, script or no script: the picture with its alternative text, the states as a table that opens, the
  * events as a list. Where scripts run, {@link Scripts} puts live pieces in their place, from the trace that the page carries.
+ *
+ * <p>The container is {@code .ds-trace}. It holds the player, whose slider has {@code aria-valuetext}, the event marks {@code [data-seq]}
+ * and the state panel {@code .ds-state}. The script, from {@code live/}, shows the library's drawing until the reader zooms or asks for
+ * other details. A step veils what comes later; while Inspect is open, it shades the event's causal past and future instead.
+ *
+ * <p>{@code tools/browser/widgets/trace.spec.mjs} checks the widget with axe, by keyboard, at 320 pixels and with hostile text.
+ * {@code ./course bench trace} measures how long a step in a run of 10,000 events takes to paint.
  */
 public final class Page {
 
