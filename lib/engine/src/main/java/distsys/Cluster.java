@@ -467,7 +467,8 @@ public final class Cluster<N extends Node<?>> {
 
     /**
      * The trace keeps the first {@code events} events, {@value Settings#KEEP} if not set. That costs memory, and changes neither the run
-     * nor its digest. Example: {@code cluster(3, Chatter::new).keeping(500_000)}
+     * nor its digest, except in one rare case that {@link distsys.trace.Digest} describes.
+     * Example: {@code cluster(3, Chatter::new).keeping(500_000)}
      *
      * @throws IllegalArgumentException if it is less than 1
      */
