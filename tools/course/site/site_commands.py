@@ -20,8 +20,10 @@ def with_subcommands(parser: argparse.ArgumentParser) -> Iterator[argparse.Argum
 
 
 def section(parser: argparse.ArgumentParser) -> str:
-    """It does not depend on the width of the terminal in which the site is written."""
-    parser.formatter_class = partial(parser.formatter_class, width=COLUMNS)  # type: ignore[call-arg]
+    """It does not depend on the terminal in which the site is written."""
+    formatter = partial(parser.formatter_class, width=COLUMNS)
+    # Python 3.14 colours help by default: https://docs.python.org/3/library/argparse.html#color
+    vars(parser).update(formatter_class=formatter, color=False)
     return f"\n### {parser.prog.partition(' ')[2]}\n\n````text\n{parser.format_help()}````\n"
 
 

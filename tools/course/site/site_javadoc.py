@@ -1,7 +1,6 @@
 """The Javadoc of the public API, as a part of the site."""
 
 import shutil
-import tempfile
 from functools import cache
 from pathlib import Path
 
@@ -48,15 +47,14 @@ def write() -> None:
     jars = ":".join(map(str, [library.JAR, kernel.jjava(), *sorted(library.JARS.glob("*.jar"))]))
     groups = [word for title, packages in GROUPS.items() for word in ("-group", title, packages)]
     title = "Distributed Systems, Live"
-    with tempfile.TemporaryDirectory() as nowhere:
-        # Without a source path of its own, javadoc looks for sources in the jars.
-        must([jdk.find().java.with_name("javadoc"), f"-J{jdk.SHORT_LIVED}", "-d", BUILT, "-quiet",
-              "-Xdoclint:none", "-notimestamp", "-nohelp", "-notree", "--no-fonts",
-              "-encoding", "UTF-8", "-windowtitle", title, "-doctitle", title, *groups,
-              "-header", '<a href="{@docRoot}/../docs/index.html">The manual</a>',
-              "-sourcepath", nowhere, "-classpath", jars, *sources()],
-             "site-javadoc", "site: the Javadoc could not be written", telling=("error",))
+    must([jdk.find().java.with_name("javadoc"), f"-J{jdk.SHORT_LIVED}", "-J-Duser.language=en",
+          "-d", BUILT, "-quiet", "-Xdoclint:none", "-notimestamp", "-nohelp", "-notree",
+          "--no-fonts", "-encoding", "UTF-8", "-windowtitle", title, "-doctitle", title, *groups,
+          "-header", '<a href="{@docRoot}/../docs/index.html">The manual</a>',
+          "-sourcepath", ":".join(map(str, FOLDERS)), "-classpath", jars, *sources()],
+         "site-javadoc", "site: the Javadoc could not be written", telling=("error",))
 
 
-STEP = Step("site-javadoc", "writing the Javadoc", lambda: digest(sources(), Path(__file__)),
+STEP = Step("site-javadoc", "writing the Javadoc",
+            lambda: digest(jdk.find().home / "release", Path(__file__), sources()),
             (BUILT / "index.html").exists, write)

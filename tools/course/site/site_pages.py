@@ -209,7 +209,7 @@ class Site:
 
     def body(self, file: Path, prose: Prose) -> str:
         text = read_text(self.source(file))
-        if file == site_commands.PAGE and not self.lender:
+        if file == site_commands.PAGE and (not self.lender or self.is_lent(file)):
             text += site_commands.markdown()
         if file.suffix == ".md":
             return f'<div class="prose">{prose.html(text)}</div>'
