@@ -162,6 +162,8 @@ class RecordHandler(APIHandler):
 
 
 class LessonHandler(APIHandler):
+    """A lesson's previews. They come only from the installed notebooks/, never from the desk."""
+
     auth_resource = "contents"
 
     @authenticated

@@ -17,7 +17,8 @@ from ..content.practice import Item
 from . import progress, schedule
 
 HELP = """\
-To answer them, click Review in JupyterLab's course panel. It needs no Java.
+To answer the questions, click Review in JupyterLab's course panel. The review
+needs no Java.
 
 What you have missed comes first. A generated problem returns in another
 version, and a wrong guess as a multiple-choice question. You mark a self-test

@@ -30,7 +30,7 @@ def parser() -> Parser:
                         help=f"how many, up to {MOST_VERSIONS}; default: 2")
     parser.add_argument("--with", dest="required", action="extend", nargs="+", default=[],
                         metavar="KIND", help="kinds of problem that it must have, such as paxos; "
-                                             "docs/problems.md lists them")
+                                             "docs/problems.md links to their list")
     parser.add_argument("--without", dest="excluded", action="extend", nargs="+", default=[],
                         metavar="KIND", help="kinds, or single proposed changes, that it must not "
                                              "have; a key names each problem")

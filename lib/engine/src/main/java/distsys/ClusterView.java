@@ -66,8 +66,8 @@ import java.util.stream.Stream;
  * violation, or else the beginning of the run, which is the first request if a client speaks first.
  * If that would miss the first mark, it shows what led to the mark. If it would miss the first
  * crash, pause or partition, it starts there. A partition is drawn unless it began after one of the
- * arrows crossed it. On a phone, more than three arrows have only their numbers. Readers who prefer
- * reduced motion get the diagram in place of the animation.
+ * arrows crossed it. On a phone, the arrows show only their numbers if there are more than three.
+ * Readers who prefer reduced motion get the diagram in place of the animation.
  *
  * <p><b>Limits.</b> A view has room for 100 nodes, and for cards up to 12. It shows as many events
  * as fit into an output, and never more than 20,000. A trace that was saved without its details has

@@ -19,7 +19,7 @@
  *     {@code VERB timed out}, so that the status strip shows it.
  * <li><b>The scenario,</b> {@code outage/cells/Cells.java}, has the briefing, the trigger, each
  *     seed's culprit and cure, the repair's goal and the postmortem. Print only facts that you have
- *     checked in the real report.
+ *     checked in the real report. Override {@code probe} for mistakes that runs seldom expose.
  * <li><b>The clues,</b> {@code outage/cells/Clues.java}, are routine log lines and the evidence
  *     against each choice. That evidence must be true on every seed on which the choice is wrong.
  *     Don't log a cause by name: {@code increase} a {@link distsys.outage.Counter}.

@@ -7,8 +7,7 @@
  * <ul>
  *   <li><b>Missing classes.</b> A tab also lacks network addresses, XChart's own charts,
  *       {@code StackWalker}, management beans, file watchers, {@code java.net.http}, Swing and XML
- *       parsers. {@code import module} works only for {@code java.base}. After a {@code *} import
- *       of a package that is only partly there, a missing class looks like a typo.
+ *       parsers. {@code import module} works only for {@code java.base}.
  *   <li><b>Input.</b> {@code IO.readln} returns null without asking, and a {@code Scanner} finds no
  *       line.
  *   <li><b>Threads.</b> {@code live()} works, but a timeout cannot fire while the JDK itself
@@ -16,20 +15,15 @@
  *       {@code Thread.activeCount()} misses other threads, and their stack traces are empty.
  *   <li><b>Static initializers.</b> Other threads wait for a slow one. But they are refused if they
  *       need its class in an initializer of their own, or through reflection.
- *   <li><b>Time.</b> Browsers make their clocks coarse: 0.1 ms in Chromium, and 1 ms in Firefox.
- *       Between ticks, {@code System.nanoTime()} only counts calls. {@code %%time} shows one CPU
- *       time instead of three.
+ *   <li><b>Time.</b> Between the ticks of the browser's clock, {@code System.nanoTime()} only
+ *       counts calls. {@code %%time} shows one CPU time instead of three.
  *   <li><b>Files.</b> They are in memory until the cell ends, whether or not you call {@code sync}
  *       or {@code force}. There are no permissions or links, and a lock is always free.
  *   <li><b>JShell.</b> It skips work that changes no result. So it may accept classes that refer to
- *       each other across snippets where the installed one gives up. An edit that leaves the
- *       bytecode as it was, such as adding an {@code Override} annotation, may reset the class's
- *       static fields.
+ *       each other across snippets where the installed one gives up.
  *   <li><b>Stopping.</b> The stop button takes up to about half a second.
- *   <li><b>Memory.</b> An array can hold up to 1 GiB, or 33 million references. Weak references are
- *       never cleared, and {@code freeMemory()} never changes.
- *   <li><b>The stack.</b> Its limit varies as the browser optimizes the code. In Chromium, a
- *       regular expression such as {@code (a|b)*} overflows it at about 700 characters. After an
+ *   <li><b>Memory.</b> Weak references are never cleared, and {@code freeMemory()} never changes.
+ *   <li><b>The stack.</b> Its limit varies as the browser optimizes the code. After an
  *       overflow, the innermost {@code finally} may not run.
  *   <li><b>Unspecified orders.</b> Identity hash codes differ, and so does the order of hash tables
  *       with such keys. The order of {@code getDeclaredMethods} differs too, and with it that of
@@ -38,8 +32,7 @@
  *       no names, and {@code Package.getPackage} fails.
  *   <li><b>Strings and exceptions.</b> {@code ==} on strings can differ. Some exceptions have
  *       shorter messages, and the JDK's frames have no line numbers.
- *   <li><b>Help.</b> In the notebook, Shift-Tab shows no documentation for the JDK, and Tab does
- *       not complete package names.
+ *   <li><b>Help.</b> Tab does not complete package names.
  * </ul>
  */
 package distsys.platform;
