@@ -111,7 +111,7 @@ def parser() -> argparse.ArgumentParser:
             verb.add_argument(f"--{name}", action="store_true", help=argparse.SUPPRESS)
     test.add_argument("--virtual", action="store_true", help="in the simulator, in virtual time")
     test.add_argument("--seeds", metavar="N", help="with --virtual: try N seeds, from --seed on, on all cores; save the first that fails, "
-                                                   "and run it twice to see whether it repeats (sweep in results.json)")
+                                                   "and check that it repeats. The key sweep in results.json has the outcome")
     test.add_argument("--lock-step", action="store_true", help="with --bin and --virtual: the program speaks docs/lock-step.md's protocol")
     test.add_argument("--log-stderr", action="store_true", help="show what the nodes write to stderr")
     glomers.add_argument("--only", help="some of them, such as 3d,3e")

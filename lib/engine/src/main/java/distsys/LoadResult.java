@@ -35,7 +35,7 @@ import java.util.function.Supplier;
  *
  * <h2>Cannot tell</h2>
  *
- * <p>A run that found no violation gets no verdict if it did not test the workload's promise:
+ * <p>The verdict is "cannot tell" if a run found no violation, but did not test the workload's promise:
  * <ul>
  *   <li>Any workload: no client made a request, or every request of one kind failed, but each during a fault.
  *   <li>In virtual time: the clock stalled because events that take no time kept causing each other, a Java handler took too long, or a
@@ -57,6 +57,7 @@ import java.util.function.Supplier;
  * <ul>
  *   <li>A response must have exactly the protocol's keys, with values of the right types. An empty array may be {@code null}, as Go writes
  *       it. So may an empty {@code poll_ok.msgs} or {@code list_committed_offsets_ok.offsets}, which Maelstrom does not allow.
+ *       Any other response makes the run invalid. Maelstrom lists it under {@code exceptions}, and treats the outcome as unknown.
  *   <li>In {@code echo}, as in Maelstrom, a single refused or unanswered request makes the run invalid.
  *   <li>{@code broadcast} and {@code g-set} end with a read of every node, even if there are fewer clients than nodes. A value that only
  *       some nodes have is {@code missing} in the results. Maelstrom finds it only if the node that is read last lacks it. {@code lost}

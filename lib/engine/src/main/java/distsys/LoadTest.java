@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * 5 requests a second for 20 s, a network without delay (except in {@link #seeds}).
  *
  * <p>{@link LoadResult} has the rules for the verdict. Both classes also describe {@code ./course maelstrom}, which runs the same
- * workloads.
+ * workloads. Its {@code --help} lists its own defaults.
  *
  * <h2>Clients and services</h2>
  *
@@ -30,7 +30,7 @@ import java.util.function.Supplier;
  * <p>Unlike in Maelstrom, a service responds to an unknown request with error 10, although never to an error or a response. {@code lww-kv}
  * respects {@code create_if_not_exists}, as Maelstrom's manual says and its code does not.
  *
- * <p>By default, {@code kafka} uses 4 keys and 128 messages per key. About half of its operations are sends.
+ * <p>By default, {@code kafka} uses 4 keys and 128 messages per key. About half of its operations are sends, each of one message.
  *
  * <h2>Go, Python and JavaScript in the simulator</h2>
  *

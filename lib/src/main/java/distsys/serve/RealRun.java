@@ -109,7 +109,10 @@ public final class RealRun implements Shown {
         return survey.wins().stream().map(win -> new Election(Duration.ofNanos(win.time()), "n" + win.server(), win.term())).toList();
     }
 
-    /** Whether the history is linearizable. It cannot tell if the recording has a gap, or if its replay differs. */
+    /**
+     * Whether the history is linearizable. The verdict is "cannot tell" if the recording has a gap,
+     * or if its replay differs.
+     */
     public Checked check() {
         if (!survey.gap().isEmpty()) return cannotTell(survey.gap());
         Replayer.Result replay = Replayer.compare(survey);

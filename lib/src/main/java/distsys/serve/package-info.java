@@ -31,7 +31,8 @@
  *       MB. That is measured whenever their file has doubled.
  *   <li>A snapshot is taken every 500 commands, and less often in a large store. Without snapshots,
  *       each {@code save()} copies the whole log in memory. Reads fill the log too, and it holds
- *       about 400,000 small commands. Such a Raft has served 50,000 writes and restarted.
+ *       about 400,000 small commands. A Raft without snapshots has served 50,000 writes and
+ *       restarted.
  *   <li>A server stops, and says why, if a message or its saved state exceeds 64 MB, 64 levels, or
  *       4 million elements in a collection. It also stops if a handler exceeds 100 million loop
  *       iterations or 768 MB of heap.

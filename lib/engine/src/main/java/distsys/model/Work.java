@@ -3,7 +3,7 @@ package distsys.model;
 import java.time.Duration;
 
 /**
- * So much of one part of a node's machine, as in {@code after(Work.read(64_000_000), new Loaded(chunk))}. What a part is asked for it does
+ * So much of one part of a node's machine, as in {@code after(Work.disk(64_000_000), new Loaded(chunk))}. What a part is asked for it does
  * in order, so that work may have to wait. The sizes are those of the run's machines; where there are none, in live runs, it takes as long
  * as {@link #alone} says.
  *
