@@ -53,6 +53,8 @@ import java.util.stream.IntStream;
  * A cluster and the world it runs in, as a value: every method gives a new cluster and leaves this one as it was, so a cell can keep one
  * and vary it. Without settings the network is calm (1–10 ms, nothing lost) and all clocks agree.
  *
+ * <p>A statement such as {@code c.seed(9);} changes nothing. A notebook points that out, except inside a loop or a method.
+ *
  * <p>Add all servers first, then the clients, then faults and claims. {@link #randomFaults} skips the servers that are added after it or
  * after the first client, and a note names them. {@link #always}, and a fault that chooses its node by role, skip the nodes added after
  * them; a note names the servers among these that have the same class as an earlier node. {@link #probe}, {@link #until(Predicate)} and
@@ -596,7 +598,8 @@ public final class Cluster<N extends Node<?>> {
     /**
      * The run in which just the events of {@code schedule} happen, in their order; its times are for display. It must be a trace of this
      * program, from whatever engine, or of one that does the same. Its faults are those that the trace tells of; if it holds no plan, those
-     * of this cluster. Example: {@code cluster(3, Chatter::new).replay(run.trace())}
+     * of this cluster. If the nodes draw random numbers, give this cluster the seed of the simulated run that it replays. Example:
+     * {@code cluster(3, Chatter::new).replay(run.trace())}
      *
      * @throws IllegalArgumentException naming the first event that this program does not lead to
      */

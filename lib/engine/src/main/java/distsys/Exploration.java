@@ -148,7 +148,7 @@ public final class Exploration<N extends Node<?>> implements Shown {
 
     /**
      * A client that asks any node for any of these, whenever it likes, up to {@code times} times in a run, and heeds no answer. It is the
-     * last of the nodes' {@code members()}; claims do not see it.
+     * last of the nodes' {@code members()}, but is not in a server's {@code group()}. Claims do not see it.
      *
      * @param times {@link Scope#ANY} for no limit
      */
@@ -248,9 +248,10 @@ public final class Exploration<N extends Node<?>> implements Shown {
     /**
      * After so many states no deeper level is begun. If not set: {@value Scope#STATES}, or fewer if the heap has less than 1.2 GB.
      *
-     * <p>A smaller heap allows one state per 400 bytes. A level that was begun is finished, so the count can end up above the budget.
-     * However, a level is dropped if it would go beyond both three times the budget and a million states. If large states fill the heap
-     * first, the exploration stops there and says so.
+     * <p>With a smaller heap, the default is one state per 400 bytes.
+     *
+     * <p>A level that was begun is finished, so the count can end up above the budget. However, a level is dropped if it would go beyond
+     * both three times the budget and a million states. If large states fill the heap first, the exploration stops there and says so.
      */
     public Exploration<N> budget(long states) {
         return scope(program.scope().withStates(states));

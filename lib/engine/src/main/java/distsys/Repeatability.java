@@ -18,7 +18,7 @@ import java.util.Objects;
  * Whether each seed gave the same run twice, and if not, the first event that differs: see {@link Sweep#repeatable}.
  *
  * <p>It compares every event's time and contents, but not the nodes' fields. Like a history, it ignores your own {@code transient} fields,
- * and compares values of the JDK and of libraries by their content or refuses them.
+ * and it either compares values of the JDK and of libraries by their content or refuses them: see {@link distsys.model}.
  *
  * <p>Both runs share a JVM, so it cannot reveal what is fixed for a JVM's lifetime: the order of a {@code Set.of}, an enum's hash code, or
  * a random number in a static field. It can also miss a coarse reading of the system clock. To catch those, compare

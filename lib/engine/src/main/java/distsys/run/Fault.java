@@ -81,7 +81,10 @@ public sealed interface Fault {
         String type();
     }
 
-    /** Nothing passes between the nodes of {@code side} and the others. A message is lost if the link is cut when it is sent or when it would arrive. */
+    /**
+     * Nothing passes between the nodes of {@code side} and all others, clients included. A message is lost if the link is cut when it is
+     * sent or when it would arrive.
+     */
     record Partition(Duration at, Duration until, List<Integer> side) implements Fault {
         public Partition {
             span(at, until);
@@ -89,7 +92,7 @@ public sealed interface Fault {
         }
     }
 
-    /** Nothing passes from {@code from} to {@code to}; the other way too, unless {@code oneWay}. */
+    /** Nothing passes from {@code from} to {@code to}; the other way too, unless {@code oneWay}. Other nodes still reach both. */
     record Cut(Duration at, Duration until, List<Integer> from, List<Integer> to, boolean oneWay) implements Fault {
         public Cut {
             span(at, until);

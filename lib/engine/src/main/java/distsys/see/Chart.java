@@ -171,6 +171,7 @@ public final class Chart implements Shown {
         return this;
     }
 
+    /** A line through measured points. */
     public Chart line(String name, double[] xs, double[] ys) {
         return add(Kind.LINE, name, xs, ys, null);
     }
@@ -197,6 +198,7 @@ public final class Chart implements Shown {
         return add(Kind.STEPS, name, xs, ys, null);
     }
 
+    /** Measured points, without a line between them. */
     public Chart points(String name, double[] xs, double[] ys) {
         return add(Kind.POINTS, name, xs, ys, null);
     }
@@ -280,7 +282,10 @@ public final class Chart implements Shown {
         return add(Kind.LINE, Role.FORMULA, measured(measured).name(), xs, ys, null);
     }
 
-    /** Makes one series a second variant of another: {@code variant("gossip, cut", "gossip")} draws it in the same colour, but dashed. */
+    /**
+     * Makes one series a second variant of another: {@code variant("gossip, cut", "gossip")} draws it in the same colour, but dashed.
+     * Call it after adding both. The chart's other measured lines then turn solid.
+     */
     public Chart variant(String name, String of) {
         Series first = measured(of), second = measured(name);
         boolean taken = series.stream().anyMatch(s -> s.role() == Role.VARIANT && !s.name().equals(name)

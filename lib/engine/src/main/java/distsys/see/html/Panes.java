@@ -15,7 +15,7 @@ import java.util.Map;
 /**
  * Pictures with a named row for each node, in windows of any width. Such a picture is drawn as panes, one below the other, and
  * {@link Legend}. Where scripts run, {@code live/panes.js} takes it apart: the names stay in view, and the rest of each pane is squeezed as
- * far as it allows and then scrolls on its own.
+ * far as it allows and then scrolls on its own. Time always runs to the right. Without scripts, the whole picture scrolls.
  */
 public final class Panes {
 
