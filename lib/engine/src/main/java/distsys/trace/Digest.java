@@ -12,8 +12,8 @@ import distsys.trace.hidden.DigestedLine;
  * Hashing the fields directly would change every strict digest that users have saved. The text costs nothing extra in a run that keeps its
  * events, and is written only once for a record without components.
  *
- * <p>How many events or fields a run keeps does not matter either, with one exception. A strict digest depends on {@code keeping(n)}
- * if a node cancels a timer with a value that equals the timer's but has another text.
+ * <p>A digest does not depend on how many events or fields a run keeps, with one exception. A strict digest depends on
+ * {@code keeping(n)} if a node cancels a timer with a value that equals the timer's but has another text.
  */
 public final class Digest {
 

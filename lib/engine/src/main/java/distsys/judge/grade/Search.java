@@ -13,14 +13,19 @@ import java.util.function.Predicate;
  * stages. A failure is shown with only the faults that it needs.
  *
  * {@snippet :
+ * @Override public Search<?, ?> search() {
+ *     return Search.of(Bank::underFaults).checking("balance", Bank::addsUp)
+ *             .checking("answers", Bank::hasAnsweredAll);
+ * }
+ * }
  *
- * <p>All properties share its runs. These help to write a good scenario:
+ * <p>All properties share its runs. To write a good scenario:
  *
  * <ul>
  *   <li>Allow only what the task states. For a promise that a model cannot express, {@link #onlyIf}
  *       discards the runs that break it.
- *   <li>Don't demand progress of a run that has used up its events early. To ask very often breaks
- *       no rule.
+ *   <li>Don't demand progress of a run that has used up its events early. An answer that retries
+ *       very often breaks no rule.
  *   <li>End a run as soon as the system has recovered, with {@link Trial#endingWhen}.
  *   <li>Limit outages with {@link distsys.run.FaultModel#lastingAtMost} if a right answer's
  *       messages grow during one, as in lab 60. {@code ./course grade} ends a submission that sends
@@ -34,12 +39,6 @@ import java.util.function.Predicate;
  * </ul>
  *
  * <p>Script a scenario only for what the search cannot find: an exact deadline or a large size.
- *
- * @Override public Search<?, ?> search() {
- *     return Search.of(Bank::underFaults).checking("balance", Bank::addsUp)
- *             .checking("answers", Bank::hasAnsweredAll);
- * }
- * }
  *
  * @param <T> what the learner's class is
  * @param <R> what a run leaves behind for the claims

@@ -8,6 +8,8 @@ import distsys.model.Keyed;
  * <p>Every event has a key: a start or a fault from the seed and its place in the plan, everything else from the key of the event
  * whose handler caused it and its number among what that handler did. A draw is a hash of (key, purpose), so it depends on the
  * event's causal history and on nothing else. Take one event out of a run: whatever it did not cause keeps its draws, to the bit.
+ *
+ * <p>Ordinals are hashed, so add a new constant at the end.
  */
 public enum Purpose {
     START, FAULT, CAUSED, TWIN, LATENCY, LOSS, DUPLICATION, NODE, SKEW, DRIFT, DISK, LIE;
