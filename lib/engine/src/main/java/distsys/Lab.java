@@ -252,7 +252,7 @@ public final class Lab {
         return new Sketch(title, tiers);
     }
 
-    /** A run that {@link Run#save} wrote to a file, in whatever form. */
+    /** A run that {@link Run#save} wrote to a file, in whatever form. Example: {@code load("run.txt")} */
     public static Trace load(String file) {
         return TraceFile.read(file);
     }

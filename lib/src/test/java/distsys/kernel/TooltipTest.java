@@ -56,6 +56,11 @@ class TooltipTest {
                 .startsWith("Cluster<N> cluster(int n, Supplier<? extends N> factory)\nA cluster of n nodes"));
     }
 
+    @Test @DisplayName("on a function without an example of its own shows one that uses it")
+    void borrowedExample() {
+        assertTrue(at("unif|orm(ms(1), ms(2))").endsWith("cluster(3, Chatter::new).latency(uniform(ms(1), ms(40)))"));
+    }
+
     @Test @DisplayName("shows all of the ways in which a method can be called")
     void overloads() {
         assertEquals(2, at("cluster(3, Chatter::new).ru|n()").split("\n\n").length);

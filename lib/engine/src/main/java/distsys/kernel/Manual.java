@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 final class Manual {
 
     private static final String SOURCES = "/META-INF/sources/";
-    private static final List<String> WITH_EXAMPLES = List.of("distsys.Cluster", "distsys.Run", "distsys.Sweep");
+    private static final List<String> WITH_EXAMPLES = List.of("distsys.Cluster", "distsys.Run");
 
     private static final Map<String, List<Described>> READ = new HashMap<>();      // by file
 

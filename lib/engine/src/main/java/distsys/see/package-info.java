@@ -22,8 +22,8 @@
  * the members of a cluster believe about each other, and {@link distsys.see.Busy} what processors and disks had to do.
  * {@link distsys.see.SideBySide} sets two runs below each other.
  *
- * <p>These types check what their author asks for. They are drawn in {@link distsys.see.spacetime}, {@link distsys.see.story},
- * {@link distsys.see.beliefs}, {@link distsys.see.busy} and the other sub-packages. {@link distsys.see.view} draws the cluster view.
+ * <p>These types check what their author asks for. They are drawn in {@code distsys.see.spacetime}, {@code distsys.see.story},
+ * {@code distsys.see.beliefs}, {@code distsys.see.busy} and the other sub-packages. {@link distsys.see.view} draws the cluster view.
  *
  * <p>Used by every notebook, first in 00-start-here and 15-time-and-clocks. Simplified: a still picture holds 400 events; of a longer
  * run it shows a part.
