@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from functools import partial
 from pathlib import Path
 
-from ..cli import VERBS
+from ..base.verbs import VERBS
 
 PAGE = Path("docs/reference.md")
 COLUMNS = 88

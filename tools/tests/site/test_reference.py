@@ -39,7 +39,7 @@ class Manual(unittest.TestCase):
                     self.assertEqual(set(anchors) - set(kept), set())
 
     def test_every_released_source_file_is_still_linked_and_so_has_a_page(self):
-        texts = [*MANUAL, *ROOT.glob("lessons/*/*.java")]
+        texts = [*MANUAL, *ROOT.glob("notebooks/*/*.ipynb")]
         links = (link for file in texts for link in re.findall(r"\.\./([\w/.-]+)\)", text(file)))
         linked = {link.lstrip("./") for link in links}
         self.assertEqual({file for file in released() if not file.endswith(".md")} - linked, set())
