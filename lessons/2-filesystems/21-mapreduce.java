@@ -173,7 +173,7 @@ String listed(List<? extends Pair<?>> pairs) {
     var drawing = sketch("The shuffle moves " + moved + " pairs, and brings equal keys together",
             IntStream.range(0, input.size()).mapToObj(m -> "map" + m).collect(Collectors.joining(" ")),
             IntStream.range(0, parts).mapToObj(r -> "reduce" + r).collect(Collectors.joining(" ")))
-            .subtitle("beside a map task is its input, and beside a reduce task its output");
+            .subtitle("each map task is shown with its input, and each reduce task with its output");
     for (int m = 0; m < input.size(); m++) {
         for (int r = 0; r < parts; r++) {
             String pairs = listed(regions.get(m).get(r));
@@ -790,7 +790,7 @@ String repeated(Run<?> run) {
 // We simplify in several ways. Every worker has all the input, so locality plays no part. The shuffle starts only after the last map task.
 // A worker that is declared dead gets no more tasks, and none restarts or is slow: the master that you write in lesson 22 handles those.
 //
-// Here are all four texts on three workers. Press **Play**, and watch the temporary files beside `gfs` get their final names.
+// Here are all four texts on three workers. Press **Play**, and watch the temporary files in `gfs` get their final names.
 
 // %%
 Cluster<Node<?>> counting() { return mapReduce(Count::new, texts, 2); }    // R

@@ -288,17 +288,17 @@ drawFirstChoices(votes)
 
 // %% [markdown]
 // Each box stands for the state of every process, together with all messages in flight. Lesson 00 called that a state of the system, and
-// FLP calls it a **configuration**. Look at the four on the right.
+// FLP calls it a **configuration**. Look at the four that are reached after two deliveries.
 //
-// - At the top, B and C have both heard A. All three will see only dashes and take 0, so 0 is bound to win.
-// - At the bottom, B and C have heard each other. Every voter will see a proposal of 1, so 1 is bound to win.
+// - In the box marked 0, B and C have both heard A. All three will see only dashes and take 0, so 0 is bound to win.
+// - In the box marked 1, B and C have heard each other. Every voter will see a proposal of 1, so 1 is bound to win.
 // - In the middle two, there is a single proposal of 1. The adversary can still choose who sees it, so either value can win.
 //
 // What matters about a configuration, then, is which values can still be decided from it. That set is its **valence**. If it holds both
 // values, as in the middle, the configuration is **bivalent**.
 //
-// The other two configurations are **univalent**: the top one is *0-valent*, and the bottom one *1-valent*. No voter has decided there yet,
-// but the outcome is settled, and nothing that happens later can change it.
+// The other two configurations are **univalent**: the one marked 0 is *0-valent*, and the one marked 1 is *1-valent*. No voter has decided
+// there yet, but the outcome is settled, and nothing that happens later can change it.
 //
 // This gives the adversary a plan. Once a process has decided, agreement rules out the other value. So *in a bivalent configuration, no
 // process has decided*, and all that the adversary has to do is stay bivalent. Think of it as a game whose positions are the
@@ -501,7 +501,7 @@ drawImagined(new Imagined("m is in flight", Set.of(0, 1), Map.of("m", settled("a
 // Their steps *commute*: both orders end in the same configuration. But it cannot be settled both on 0 and on 1.
 //
 // **Case 2: *p* receives both.** Then only *p* knows the order, so we can use the trick of part 1. Let *p* fall silent at the tipping
-// point. It is not indispensable, so the others decide without it, say 0. That is the upper path below.
+// point. It is not indispensable, so the others decide without it, say 0. That is the path "p falls silent" below.
 
 // %% jupyter={"source_hidden": true}
 // A sketch of the second case
@@ -514,9 +514,9 @@ drawImagined(new Imagined("tipping point", Set.of(0, 1), Map.of(
         .subtitle("they hear nothing new from p, so they take the same steps on both paths")
 
 // %% [markdown]
-// Now rewind, and take the lower path: *p* receives *x* and then *m*, which settles on 1, but whatever it sends is delayed. The others
-// cannot tell the difference, so they decide 0 again, in a run that is settled on 1. (If they decide 1 on the upper path, give *p* just *m*
-// on the lower one, which settles on 0.)
+// Now rewind, and take the other path: *p* receives *x* and then *m*, which settles on 1, but whatever it sends is delayed. The others
+// cannot tell the difference, so they decide 0 again, in a run that is settled on 1. (If they decide 1 on the first path, give *p* just *m*
+// on the second, which settles on 0.)
 //
 // Both cases are impossible, so the detour must exist. None of our voters is indispensable either, which is why we found no critical
 // configuration.
@@ -1067,8 +1067,8 @@ balanced.touch().between(ms(0), ms(2)).fields("decisions")
 //
 // - M. Ben-Or, [*Another Advantage of Free Choice: Completely Asynchronous Agreement Protocols*](https://doi.org/10.1145/800221.806707),
 //   PODC 1983, pp. 27–30: the protocol with the coin toss.
-// - C. Dwork, N. Lynch, L. Stockmeyer, [*Consensus in the Presence of Partial Synchrony*](https://doi.org/10.1145/42282.42283), JACM 35(2),
-//   1988.
+// - C. Dwork, N. Lynch, L. Stockmeyer, [*Consensus in the Presence of Partial Synchrony*](https://doi.org/10.1145/42282.42283), JACM
+//   35(2), 1988.
 // - T. Chandra, S. Toueg, [*Unreliable Failure Detectors for Reliable Distributed Systems*](https://doi.org/10.1145/226643.226647), JACM
 //   43(2), 1996: hints about crashes, even if many of them are wrong, are enough to solve consensus as long as a majority is up.
 // - Open-ended exercise: find rules `otherwise(mine, theirs)`, a different one for each process (`id()` tells you which it is), with which

@@ -1058,7 +1058,7 @@ var bad = day(Plausible::new, s -> s.leads).seed(147).run();
 notes(bad)
 
 // %% [markdown]
-// Each row is a node, and below are the notes that each server has committed. The table follows each server's `log`:
+// Each lane is a node, and a server's lane ends with the notes that it has committed. The table follows each server's `log`:
 //
 // | what happens | n0 | n1 | n2 |
 // |---|---|---|---|

@@ -801,8 +801,8 @@ assert search(WholeHistory::new).fifo().hasViolation() : "rule 4";
 // - Wikipedia: [*Atomic broadcast*](https://en.wikipedia.org/wiki/Atomic_broadcast) and
 //   [*State machine replication*](https://en.wikipedia.org/wiki/State_machine_replication). 20 minutes.
 // - André Medeiros,
-//   [*ZooKeeper's atomic broadcast protocol: Theory and practice*](http://www.tcs.hut.fi/Studies/T-79.5001/reports/2012-deSouzaMedeiros.pdf),
-//   2012. 40 minutes.
+//   [*ZooKeeper's atomic broadcast protocol: Theory and practice*](http://www.tcs.hut.fi/Studies/T-79.5001/reports/2012-deSouzaMedeiros.pdf)
+//   (2012). 40 minutes.
 
 // %% [markdown] tags=["written:48-reading"]
 // **Read Medeiros's paper and answer these questions.** One or two sentences each.

@@ -56,10 +56,10 @@ sketch("Ann has booked the last room, but Asia cannot know that", "Ann", "Europe
 // To see why, suppose that some store does guarantee both. Cut off Asia for good while the room is empty, and compare two runs.
 
 // %% jupyter={"source_hidden": true}
-// Drawing: the two runs of the proof, one above the other
+// Drawing: the two runs of the proof
 sketch("Asia receives the same messages in both runs, so it gives the same answer",
         "Ann1 Ann2", "Europe1 Europe2", "Asia1 Asia2", "Bob1 Bob2")
-        .subtitle("above: run 1, in which Ann does nothing · below: run 2, in which she books the room")
+        .subtitle("in run 1, Ann does nothing · in run 2, she books the room")
         .arrow("Bob1", "Asia1", "read", "Run 1: Bob reads.")
         .arrow("Asia1", "Bob1", "empty", "Asia gives the only correct answer.")
         .arrow("Ann2", "Europe2", "book it", "Run 2: Ann books first.")
@@ -74,7 +74,7 @@ sketch("Asia receives the same messages in both runs, so it gives the same answe
 //    "empty".
 // 2. **In the second run Ann books the room.** The store is available, so Europe acknowledges her write without hearing from Asia. Then Bob
 //    reads, at the same time as in the first run.
-// 3. **Asia cannot tell the runs apart.** Cover the left half of the picture, and the rows look alike. A server acts only on its own state,
+// 3. **Asia cannot tell the runs apart.** Cover Ann and Europe, and the two runs look alike. A server acts only on its own state,
 //    its timers and the messages that it receives. No message crosses the partition, so all of these can be the same in both runs, and Asia
 //    answers "empty" again.
 // 4. **That answer is stale.** Ann's write returned before Bob's read began, so the history is not linearizable. This contradicts our
@@ -619,7 +619,7 @@ quadrants(new MyClassifier())
 // %% jupyter={"source_hidden": true}
 // Drawing: three regions, and the path of one write
 sketch("Clients talk to their own region; only the servers talk across an ocean", "Bob Asia", "Ann Europe", "Cleo America")
-        .subtitle("each column is a region, with a client and a server; one write by Bob")
+        .subtitle("each region has a client and a server; one write by Bob")
         .role("Ann", "client in Europe").role("Bob", "client in Asia").role("Cleo", "client in America")
         .role("Europe", "primary").role("Asia America", "replica").holds("Europe", "data and log").holds("Asia America", "copy of both")
         .arrow("Bob", "Asia", "write", "Bob sends his write to the nearest server.")

@@ -303,8 +303,8 @@ distsys.problems.Problems.design(5)
 //
 // ## Where next
 //
-// This is the end of the route, and the next problem is yours. [The reading room, lesson 70](../6-capstone/70-reading-room.ipynb), shows
-// how to judge a system from its paper, and in [the capstone, lesson 71](../6-capstone/71-capstone.ipynb), you design one and write the
+// This is the end of the route, and the next problem is yours. [The reading room](../6-capstone/70-reading-room.ipynb) shows
+// how to judge a system from its paper, and in [the capstone](../6-capstone/71-capstone.ipynb) you design one and write the
 // test that tries to break it. Or choose an elective from [the index](../README.md), such as
 // [a shared text editor](55b-two-people-one-text.ipynb)
 // or [a sharded version of your store](61-lab-sharded-kv.ipynb).
