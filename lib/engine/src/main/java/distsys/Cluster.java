@@ -613,7 +613,7 @@ public final class Cluster<N extends Node<?>> {
 
     /**
      * As {@link #replay(Trace)}, of a trace that someone shared as text, in whatever form. Example: {@code cluster(3,
-     * Chatter::new).replay(run.trace().text())}
+     * Chatter::new).replay(run.trace().toText())}
      */
     public Run<N> replay(String shared) {
         return replay(Trace.parse(shared));
