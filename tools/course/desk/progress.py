@@ -219,7 +219,9 @@ def changing(desk: Path) -> Iterator[Part]:
 
 def choose(wanted: str, routes: Sequence[Route], desk: Path) -> None:
     if all(route.id != wanted for route in routes):
-        raise Failure(f"there is no route {wanted}; choose from {', '.join(route.id for route in routes)}.", WRONG_USE)
+        known = ", ".join(route.id for route in routes if not route.implicit)
+        advice = f"choose from {known}" if known else "this course has none, so take its lessons in order"
+        raise Failure(f"there is no route {wanted}; {advice}.", WRONG_USE)
     desk.mkdir(parents=True, exist_ok=True)
     with changing(desk) as progress:
         progress["route"] = wanted

@@ -67,6 +67,12 @@ class Printing(CommandTest):
         for run in unsaved:
             self.assertRegex(run, r"★ [^:]*: (n\d) .*✗ [^.]*\. \1 aborted")
 
+    def test_an_early_choice_does_not_cost_a_question(self):
+        self.write(f"class/Ann Lee/{COMMIT}.ipynb",
+                   (SOLUTIONS / COMMIT / f"{COMMIT}.ipynb").read_text(encoding="utf-8"))
+        said = self.course("interview", "class", "--seed", "960997396972284775").stderr
+        self.assertEqual(said, "[1/1] Ann Lee\n")
+
     def test_a_raft_of_another_design_gets_a_question_on_each_topic(self):
         (self.folder / "class").mkdir()
         shutil.copy(OTHER_DESIGNS / "replica/batches.jsh", self.folder / "class/ann.java")

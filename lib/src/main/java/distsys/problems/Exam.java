@@ -7,15 +7,14 @@ import distsys.problems.Catalog.Kind;
 import distsys.problems.kinds.Generator;
 import distsys.problems.variants.Variants;
 import distsys.see.problem.Ordering;
+import distsys.see.problem.Part;
 import distsys.see.problem.Problem;
 import distsys.see.problem.ProblemSheet;
 import distsys.see.problem.ProblemSheet.Entry;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -160,7 +159,7 @@ final class Exam {
 
     /** The problems of each version. Call it once. */
     List<List<Entry>> versions(int count) {
-        var texts = new HashSet<String>();
+        var earlier = new ArrayList<Problem>();
         var versions = new ArrayList<List<Entry>>();
         for (int version = 0; version < count; version++) {
             var entries = new ArrayList<Entry>();
@@ -169,25 +168,35 @@ final class Exam {
                 Kind kind = slot.kind();
                 String id = kind.isArgued() ? Variants.idOf(form) : kind.id();
                 entries.add(new Entry(id, kind.title(),
-                        fresh(form, texts, kind.isArgued() ? 1 : MOST_DRAWS), kind.minutes()));
+                        fresh(form, earlier, kind.isArgued() ? 1 : MOST_DRAWS), kind.minutes()));
             }
             versions.add(entries);
         }
         return versions;
     }
 
-    /** If possible, one that no other version has, and whose right orders all fit into the key. */
-    private Problem fresh(Generator<?> form, Set<String> texts, int tries) {
-        Comparator<Problem> better = Comparator.<Problem, Boolean>comparing(
-                one -> texts.contains(one.text())).thenComparing(Exam::mostOrders);
+    /** If possible, one whose answers no other version has, and whose orders fit into the key. */
+    private Problem fresh(Generator<?> form, List<Problem> earlier, int tries) {
+        Comparator<Problem> better = Comparator.<Problem, Integer>comparing(
+                one -> likeness(one, earlier)).thenComparing(Exam::mostOrders);
         Problem best = null;
         for (int left = tries; left > 0; left--) {
             Problem drawn = form.generate(draws.nextLong()).problem();
             if (best == null || better.compare(drawn, best) < 0) best = drawn;
-            if (!texts.contains(best.text()) && mostOrders(best) <= Ordering.MOST_PRINTED) break;
+            if (likeness(best, earlier) == 0 && mostOrders(best) <= Ordering.MOST_PRINTED) break;
         }
-        texts.add(best.text());
+        earlier.add(best);
         return best;
+    }
+
+    /** 2 if one of the others is the same problem, 1 if one has the same answers, and else 0. */
+    private static int likeness(Problem problem, List<Problem> others) {
+        if (others.stream().anyMatch(other -> other.text().equals(problem.text()))) return 2;
+        return others.stream().anyMatch(other -> answers(other).equals(answers(problem))) ? 1 : 0;
+    }
+
+    static List<List<String>> answers(Problem problem) {
+        return problem.parts().stream().map(Part::answer).toList();
     }
 
     private static int mostOrders(Problem problem) {

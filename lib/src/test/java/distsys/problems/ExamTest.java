@@ -72,6 +72,15 @@ class ExamTest {
                 new ProblemSheet("", 40, exam().versions(1).getFirst()).key(""));
     }
 
+    @Test void copyingFromTheOtherVersionEarnsNoWholeProblem() {
+        List<String> others = Catalog.ids().stream().filter(id -> !id.equals("two-phase")).toList();
+        for (long seed = 1; seed <= 20; seed++) {
+            var both = new Exam(List.of(4), 10, List.of(), others, seed).versions(2);
+            assertNotEquals(Exam.answers(both.getFirst().getFirst().problem()),
+                    Exam.answers(both.getLast().getFirst().problem()), "seed " + seed);
+        }
+    }
+
     @Test void theSharesOfEachKindAddUpToItsPoints() {
         for (Kind kind : Catalog.ALL) {
             if (kind.isArgued() && kind.unit() > 1) continue;

@@ -412,8 +412,11 @@ final class Transaction {
             Event vote = yes.get(f.node());
             if (!f.commit() && vote != null && vote.seq() < f.event().seq() && trace.ofKind(Kind.DELIVER).stream()
                     .noneMatch(e -> e.node().equals(f.node()) && e.type().equals("Decision") && e.seq() < f.event().seq())) {
+                boolean hasCrashed = trace.ofKind(Kind.CRASH).stream()
+                        .anyMatch(e -> e.node().equals(f.node()) && e.seq() > vote.seq() && e.seq() < f.event().seq());
                 return new Cause("A participant votes yes, and then aborts on its own.",
-                        f.node() + " " + describe(f) + " without waiting for the decision" + result, f.event());
+                        f.node() + " " + describe(f) + " without waiting for the decision" + result
+                                + (hasCrashed ? " It had crashed and restarted since its vote." : ""), f.event());
             }
             if (!f.commit() && vote != null && vote.seq() > f.event().seq()) {
                 return new Cause("A participant aborts, and then votes yes.",

@@ -42,9 +42,11 @@ public final class Exercises {
         return find(id).orElseThrow(() -> unknown(id, ids()));
     }
 
-    /** What to throw for an id that is not among these; it names the nearest one. */
+    /** What to throw for an id that is not among these; it names those that begin like it, or else the nearest one. */
     public static IllegalArgumentException unknown(String id, List<String> ids) {
-        return new IllegalArgumentException("There is no exercise \"" + id + "\"; did you mean \"" + nearest(id, ids) + "\"?");
+        List<String> alike = ids.stream().filter(known -> known.startsWith(id + "-")).sorted().toList();
+        String meant = alike.isEmpty() ? nearest(id, ids) : String.join("\" or \"", alike);
+        return new IllegalArgumentException("There is no exercise \"" + id + "\"; did you mean \"" + meant + "\"?");
     }
 
     /** The one that takes the fewest corrections to get from what was typed. */

@@ -110,8 +110,8 @@ public record InterviewPapers(String lab, Interviewed.Plan<?> plan, List<Student
                 + "with − are removed, and lines with + are added. <b>Describe a run in which the "
                 + "changed code breaks a guarantee.</b> Say which faults strike and which messages "
                 + "arrive, in order; at which step the change matters; and what the original does "
-                + "there. Start from new nodes; you may sum up routine steps, as in “n0 wins term "
-                + "1” or “all vote yes”. The guarantees are:</p><ul>" + guarantees + "</ul><p>"
+                + "there. Start from new nodes; you may sum up routine steps, as in “all vote "
+                + "yes”. The original code guarantees this:</p><ul>" + guarantees + "</ul><p>"
                 + xml(plan.faults()).replaceAll("`([^`]+)`", "<code>$1</code>") + "</p>"
                 + questions(student, false)
                 + listing("Your code", student.name(), student.own())

@@ -34,7 +34,7 @@ public interface Interviewed extends Exercise {
     /**
      * Some of a lab's rules.
      *
-     * @param questions how many to ask. They differ in their method and in what goes wrong
+     * @param questions how many to ask. They differ in method, and if possible in what goes wrong
      * @param likely    changes whose code has these words are tried first, which only saves time
      * @param scenarios each throws a violation if it finds one
      * @param runs      on which each scenario is tried

@@ -85,8 +85,13 @@ public final class QuestionFinder<T> {
         for (Topic<T> topic : plan.topics()) {
             if (!lacks(topic)) continue;
             if (!passes(original, topic)) return "it fails our runs on " + topic.title();
-            for (SourceEdit edit : likelyFirst(edits, topic)) {
-                if (lacks(topic) && isNew(edit, topic)) ask(edit, topic).ifPresent(asked::add);
+            // An early choice can use up the only way in which another method goes wrong.
+            for (boolean mayRepeat : List.of(false, true)) {
+                for (SourceEdit edit : likelyFirst(edits, topic)) {
+                    if (!lacks(topic) || !isNew(edit, topic)) continue;
+                    ask(edit, topic, mayRepeat).ifPresent(asked::add);
+                }
+                if (topic.questions() == 1) break;
             }
             if (lacks(topic)) problem = "it yields too few questions on " + topic.title();
         }
@@ -115,13 +120,15 @@ public final class QuestionFinder<T> {
                         && one.edit().body().equals(edit.body()));
     }
 
-    private Optional<Asked> ask(SourceEdit edit, Topic<T> topic) {
+    /** @param mayRepeat whether another method of the paper may go wrong in the same way */
+    private Optional<Asked> ask(SourceEdit edit, Topic<T> topic, boolean mayRepeat) {
         Class<?> changed = compiled.computeIfAbsent(edit, this::compile).orElse(null);
         HarmfulRun<T> harm = changed == null ? null : simplestHarm(changed, topic);
         if (harm == null) return Optional.empty();
         String headline = harm.violation().headline();
         boolean isRepeat = questionsOn(topic)
-                .anyMatch(one -> one.run().ending().startsWith(headline));
+                .anyMatch(one -> one.run().ending().startsWith(headline)
+                        && (!mayRepeat || one.method().equals(edit.method())));
         boolean isOwn = !isRepeat && plan.topics().stream().takeWhile(other -> other != topic)
                 .allMatch(earlier -> passes(changed, earlier));
         if (!isOwn || !worksWithoutFaults(changed, MANY_RUNS)) return Optional.empty();
