@@ -33,8 +33,25 @@ export async function standing(route) {
   return { ...rest, where: where && { ...where, at: String(all.lessons[where.lesson].at) } };
 }
 
-/** `change(text)` returns the new text. The lock is that of files.js. */
-async function rewrite(change) {
+/** The changes that wait for the current write to end; null if there are none. */
+let waiting = null, writing = Promise.resolve();
+
+/** `change(text)` returns the new text. Typing outruns the storage, and a reload drops what waits, so that is written in one go. */
+function rewrite(change) {
+  if (!waiting) {
+    const changes = waiting = [];
+    const writeAll = () => {
+      waiting = null;
+      return rewriteNow(text => changes.reduce((sofar, next) => next(sofar), text));
+    };
+    writing = writing.then(writeAll, writeAll);
+  }
+  waiting.push(change);
+  return writing;
+}
+
+/** The lock is that of files.js. */
+async function rewriteNow(change) {
   const write = () => transaction('readwrite', async store => {
     const before = await textIn(store), after = change(before);
     if (after !== before || unsaved) put(store, PROGRESS, 'text', after);

@@ -110,3 +110,18 @@ test('a unit’s summary prints by itself', async ({ page }) => {
   expect(await page.evaluate(() => window.printed), 'the folded formulas').toContain('Each part per million');
   expect(await page.evaluate(() => window.printed)).not.toMatch(/Guiding questions|Print this/);
 });
+
+test('a burst of typing is saved in a few writes, so a reload finds no backlog', async ({ page }) => {
+  await page.goto(WRAP_UP);
+  const box = (await cardOf(page, 'variants-1')).getByRole('textbox');
+  await box.evaluate((area) => {
+    window.writes = 0;
+    addEventListener('distsys-progress', () => { window.writes += 1; });
+    for (let length = 1; length <= 200; length++) {
+      area.value = 'x'.repeat(length);
+      area.dispatchEvent(new Event('input'));
+    }
+  });
+  await poll(async () => Object.values((await savedProgress(page)).attempts ?? {})[0]?.words.length).toBe(200);
+  expect(await page.evaluate(() => window.writes)).toBeLessThan(10);
+});

@@ -24,7 +24,7 @@ def section(parser: argparse.ArgumentParser) -> str:
     layout: Callable[..., argparse.HelpFormatter] = parser.formatter_class
     # Python 3.14 colours help by default: https://docs.python.org/3/library/argparse.html#color
     vars(parser).update(formatter_class=partial(layout, width=COLUMNS), color=False)
-    return f"\n### {parser.prog.partition(' ')[2]}\n\n````text\n{parser.format_help()}````\n"
+    return f"\n## {parser.prog.partition(' ')[2]}\n\n````text\n{parser.format_help()}````\n"
 
 
 def markdown() -> str:

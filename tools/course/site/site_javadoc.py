@@ -15,6 +15,7 @@ PLACE = Path("api")  # in the site
 FRAGMENT = "javadoc"  # a link to a source file that ends in #javadoc leads to the file's Javadoc
 PROMISED = LIBRARY / "src" / "test" / "api"  # a file per package; its unindented lines are types
 FOLDERS = [module / "src" / "main" / "java" for module in MODULES]
+WAY_BACK = '<p style="margin:8px"><a href="{@docRoot}/../docs/index.html">&larr; The manual</a></p>'
 GROUPS = {"What cells and tests call": "*", "The course's protocols": "distsys.algo.*"}
 
 
@@ -50,8 +51,8 @@ def write() -> None:
     must([jdk.find().java.with_name("javadoc"), f"-J{jdk.SHORT_LIVED}", "-J-Duser.language=en",
           "-d", BUILT, "-quiet", "-Xdoclint:none", "-notimestamp", "-nohelp", "-notree",
           "--no-fonts", "-encoding", "UTF-8", "-windowtitle", title, "-doctitle", title, *groups,
-          "-header", '<a href="{@docRoot}/../docs/index.html">The manual</a>',
-          "-sourcepath", ":".join(map(str, FOLDERS)), "-classpath", jars, *sources()],
+          "-top", WAY_BACK, "-sourcepath", ":".join(map(str, FOLDERS)), "-classpath", jars,
+          *sources()],
          "site-javadoc", "site: the Javadoc could not be written", telling=("error",))
 
 

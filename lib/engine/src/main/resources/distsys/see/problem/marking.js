@@ -5,6 +5,7 @@ const RIGHT = {isRight: true}, wrong = reason => ({isRight: false, reason});
 const LONGEST_ANSWER = 200;
 
 function markTyped(part, typed) {
+  if (!typed.trim()) return {unread: "Type an answer."};
   if (typed.length > LONGEST_ANSWER) return {unread: `An answer has at most ${LONGEST_ANSWER} characters.`};
   const plain = words => words.normalize("NFKC").toLowerCase().replace(/[−–—]/g, "-").trim();
   const isSingle = part.form === "number";
