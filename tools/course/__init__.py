@@ -10,5 +10,6 @@
     site       the website, and the course in a browser tab
     checks     our own tests, linters and benchmarks
 
-The modules beside this file may use any package. `base.verbs` lists the verbs, each with its module.
+The modules beside this file may use any package. `base.verbs` lists the verbs, each with its module, which `cli`
+and the site's page of commands import by name.
 """

@@ -36,7 +36,7 @@ export async function standing(route) {
 /** The changes that wait for the current write to end; null if there are none. */
 let waiting = null, writing = Promise.resolve();
 
-/** `change(text)` returns the new text. Typing outruns the storage, and a reload drops what waits, so that is written in one go. */
+/** `change(text)` returns the new text. Typing outruns the storage, and a reload drops a backlog, so waiting changes share a write. */
 function rewrite(change) {
   if (!waiting) {
     const changes = waiting = [];

@@ -13,6 +13,7 @@ import distsys.see.problem.ProblemSheet;
 import distsys.see.problem.ProblemSheet.Entry;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -159,7 +160,7 @@ final class Exam {
 
     /** The problems of each version. Call it once. */
     List<List<Entry>> versions(int count) {
-        var earlier = new ArrayList<Problem>();
+        var earlier = new HashMap<Slot, List<Problem>>();
         var versions = new ArrayList<List<Entry>>();
         for (int version = 0; version < count; version++) {
             var entries = new ArrayList<Entry>();
@@ -167,31 +168,32 @@ final class Exam {
                 Generator<?> form = slot.form(version);
                 Kind kind = slot.kind();
                 String id = kind.isArgued() ? Variants.idOf(form) : kind.id();
+                List<Problem> others = earlier.computeIfAbsent(slot, _ -> new ArrayList<>());
                 entries.add(new Entry(id, kind.title(),
-                        fresh(form, earlier, kind.isArgued() ? 1 : MOST_DRAWS), kind.minutes()));
+                        fresh(form, others, kind.isArgued() ? 1 : MOST_DRAWS), kind.minutes()));
             }
             versions.add(entries);
         }
         return versions;
     }
 
-    /** If possible, one whose answers no other version has, and whose orders fit into the key. */
-    private Problem fresh(Generator<?> form, List<Problem> earlier, int tries) {
+    /** The one with the mildest flaws among some draws, which is added to the other versions'. */
+    private Problem fresh(Generator<?> form, List<Problem> others, int tries) {
         Comparator<Problem> better = Comparator.<Problem, Integer>comparing(
-                one -> likeness(one, earlier)).thenComparing(Exam::mostOrders);
+                one -> flaws(one, others)).thenComparing(Exam::mostOrders);
         Problem best = null;
-        for (int left = tries; left > 0; left--) {
+        for (int left = tries; left > 0 && (best == null || flaws(best, others) > 0); left--) {
             Problem drawn = form.generate(draws.nextLong()).problem();
             if (best == null || better.compare(drawn, best) < 0) best = drawn;
-            if (likeness(best, earlier) == 0 && mostOrders(best) <= Ordering.MOST_PRINTED) break;
         }
-        earlier.add(best);
+        others.add(best);
         return best;
     }
 
-    /** 2 if one of the others is the same problem, 1 if one has the same answers, and else 0. */
-    private static int likeness(Problem problem, List<Problem> others) {
-        if (others.stream().anyMatch(other -> other.text().equals(problem.text()))) return 2;
+    /** Worst is a repeat, then more right orders than a key prints, then a neighbour's answers. */
+    private static int flaws(Problem problem, List<Problem> others) {
+        if (others.stream().anyMatch(other -> other.text().equals(problem.text()))) return 3;
+        if (mostOrders(problem) > Ordering.MOST_PRINTED) return 2;
         return others.stream().anyMatch(other -> answers(other).equals(answers(problem))) ? 1 : 0;
     }
 

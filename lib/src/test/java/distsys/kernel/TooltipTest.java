@@ -61,6 +61,15 @@ class TooltipTest {
         assertTrue(at("unif|orm(ms(1), ms(2))").endsWith("cluster(3, Chatter::new).latency(uniform(ms(1), ms(40)))"));
     }
 
+    @Test @DisplayName("describes the methods of a record, and those that it inherits")
+    void records() {
+        jshell.eval("import distsys.algo.gossip.*;");
+        jshell.eval("import distsys.algo.crdt.*;");
+        assertEquals("boolean isNewerThan(Item other)\nWhether this replaces other, which may be null.",
+                at("new Item(1, 1, null).isNewer|Than(null)"));
+        assertTrue(at("new PnCounter(null, null).incl|udes(null)").startsWith("boolean includes(S other)\nWhether other has no news"));
+    }
+
     @Test @DisplayName("shows all of the ways in which a method can be called")
     void overloads() {
         assertEquals(2, at("cluster(3, Chatter::new).ru|n()").split("\n\n").length);

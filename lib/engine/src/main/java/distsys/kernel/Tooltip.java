@@ -3,6 +3,7 @@ package distsys.kernel;
 import distsys.see.text.Markup;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -82,13 +83,15 @@ final class Tooltip {
         var all = new ArrayList<Entry>();
         boolean foreign = false;
         for (Documentation d : jshell.sourceCodeAnalysis().documentation(text, text.length(), false)) {
-            var printed = Printed.of(d.signature());
+            // JShell prints a record's components between its name and its method's.
+            String signature = d.signature().replaceFirst("\\([^()]*\\)(?=\\.)", "");
+            var printed = Printed.of(signature);
             List<Described> ours = described(printed.type()).stream().filter(printed::names).toList();
             for (Described one : ours) all.add(entry(one, printed.variable()));
             if (!ours.isEmpty()) continue;
             String sentence = JdkMethods.sentence(printed.type(), printed.name());
             foreign |= whole || sentence.isEmpty();
-            all.add(new Entry(d.signature(), sentence, false, ""));
+            all.add(new Entry(signature, sentence, false, ""));
         }
         return foreign ? documented(text, all) : all.stream().distinct().toList();
     }
@@ -160,7 +163,7 @@ final class Tooltip {
             if (open < 0) return new Printed(plain.substring(colon + 1).strip(), "", null, colon < 0 ? "" : plain.substring(0, colon));
             String called = plain.substring(0, open), inside = plain.substring(open + 1, plain.indexOf(')', open));
             List<String> names = inside.isBlank() ? List.of()
-                    : Arrays.stream(inside.split(",")).map(p -> p.strip().replaceFirst(".*\\s", "")).toList();
+                    : Arrays.stream(inside.split(",")).map(p -> p.strip().replaceFirst("^\\S*$|.*\\s", "")).toList();
             int blank = called.lastIndexOf(' '), dot = Math.max(blank, called.lastIndexOf('.'));
             if (blank < 0) return new Printed(called, "", names, "");                   // a constructor
             return new Printed(dot == blank ? "" : called.substring(blank + 1, dot), called.substring(dot + 1), names, "");
@@ -169,7 +172,12 @@ final class Tooltip {
         /** A constructor that nobody wrote is its class. */
         boolean names(Described d) {
             if (!d.name().equals(name)) return false;
-            return d.isClass() ? parameters == null || name.isEmpty() && parameters.isEmpty() : d.parameters().equals(parameters);
+            return d.isClass() ? parameters == null || name.isEmpty() && parameters.isEmpty() : hasParameters(d.parameters());
+        }
+
+        /** JShell prints some methods without their parameters' names, which are then empty here. */
+        private boolean hasParameters(List<String> names) {
+            return names.equals(parameters) || Collections.nCopies(names.size(), "").equals(parameters);
         }
     }
 }

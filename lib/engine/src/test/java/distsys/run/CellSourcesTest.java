@@ -27,6 +27,16 @@ class CellSourcesTest {
         }
     }
 
+    @Test @Tag("slow") @DisplayName("is found in a statement that JShell has completed with a semicolon")
+    void completed() {
+        try (JShell shell = JShell.builder().executionEngine("local").build()) {
+            sources.begin("int a = 1;\n\nint b = 2");
+            var snippet = shell.eval("int b = 2;").getFirst().snippet();
+            sources.seen(snippet);
+            assertEquals(3, sources.firstLine(snippet));
+        }
+    }
+
     /** Evaluates a cell, and returns a frame at the line of its wrapper class that holds {@code code}. */
     private StackTraceElement frame(JShell shell, String cell, String code) {
         sources.begin(cell);

@@ -412,11 +412,8 @@ final class Transaction {
             Event vote = yes.get(f.node());
             if (!f.commit() && vote != null && vote.seq() < f.event().seq() && trace.ofKind(Kind.DELIVER).stream()
                     .noneMatch(e -> e.node().equals(f.node()) && e.type().equals("Decision") && e.seq() < f.event().seq())) {
-                boolean hasCrashed = trace.ofKind(Kind.CRASH).stream()
-                        .anyMatch(e -> e.node().equals(f.node()) && e.seq() > vote.seq() && e.seq() < f.event().seq());
                 return new Cause("A participant votes yes, and then aborts on its own.",
-                        f.node() + " " + describe(f) + " without waiting for the decision" + result
-                                + (hasCrashed ? " It had crashed and restarted since its vote." : ""), f.event());
+                        f.node() + " " + describe(f) + " without waiting for the decision" + result + crashAfter(vote, f), f.event());
             }
             if (!f.commit() && vote != null && vote.seq() > f.event().seq()) {
                 return new Cause("A participant aborts, and then votes yes.",
@@ -425,6 +422,18 @@ final class Transaction {
         }
         return new Cause("One node commits, another aborts.", Call.name(first.node()) + " " + describe(first) + ", but "
                 + Call.name(other.node()) + " " + describe(other) + ".", other.event());
+    }
+
+    /** A sentence about the voter's crash before it finished; empty if it had none. */
+    private String crashAfter(Event vote, Finish finish) {
+        NodeId node = vote.node();
+        Event crash = trace.ofKind(Kind.CRASH).stream()
+                .filter(e -> e.node().equals(node) && e.seq() > vote.seq() && e.seq() < finish.event().seq()).findFirst().orElse(null);
+        if (crash == null) return "";
+        long began = Call.containing(vote, trace).trigger().seq();
+        boolean hasSynced = trace.ofKind(Kind.SYNC).stream()
+                .anyMatch(e -> e.node().equals(node) && e.seq() > began && e.seq() < crash.seq());
+        return " " + node + " had crashed after its vote" + (hasSynced ? "." : ", without having synced a record of it.");
     }
 
     List<NodeId> machines() {

@@ -155,6 +155,7 @@ class WeekSettingsTest extends QuickWeek {
             deadline = "2026-12-01" | there is no setting “deadline”
             late = [1]              | late has one value
             exercises = ["15-lok"]  | did you mean "15-lock"
+            exercises = ["41"]      | did you mean "41-reading" or "41-two-phase-commit"
             extensions = 3          | write extensions as [extensions]
             time-zone = "Mars"      | Europe/Berlin
             """)

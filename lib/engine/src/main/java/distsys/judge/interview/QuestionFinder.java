@@ -47,6 +47,8 @@ public final class QuestionFinder<T> {
     private final AnswerCode code;
     private final List<InterviewQuestion> earlier;
     private final List<Asked> asked = new ArrayList<>();
+    /** The current topic's edits that go wrong in the same way as one of its questions. */
+    private final List<SourceEdit> repeats = new ArrayList<>();
     /** Empty for an edit that does not compile, or that fails without faults. */
     private final Map<SourceEdit, Optional<Class<?>>> compiled = new HashMap<>();
 
@@ -85,17 +87,20 @@ public final class QuestionFinder<T> {
         for (Topic<T> topic : plan.topics()) {
             if (!lacks(topic)) continue;
             if (!passes(original, topic)) return "it fails our runs on " + topic.title();
+            repeats.clear();
+            tryEach(likelyFirst(edits, topic), topic, false);
             // An early choice can use up the only way in which another method goes wrong.
-            for (boolean mayRepeat : List.of(false, true)) {
-                for (SourceEdit edit : likelyFirst(edits, topic)) {
-                    if (!lacks(topic) || !isNew(edit, topic)) continue;
-                    ask(edit, topic, mayRepeat).ifPresent(asked::add);
-                }
-                if (topic.questions() == 1) break;
-            }
+            tryEach(List.copyOf(repeats), topic, true);
             if (lacks(topic)) problem = "it yields too few questions on " + topic.title();
         }
         return problem;
+    }
+
+    private void tryEach(List<SourceEdit> edits, Topic<T> topic, boolean mayRepeat) {
+        for (SourceEdit edit : edits) {
+            if (!lacks(topic) || !isNew(edit, topic)) continue;
+            ask(edit, topic, mayRepeat).ifPresent(asked::add);
+        }
     }
 
     private Stream<InterviewQuestion> questionsOn(Topic<T> topic) {
@@ -129,6 +134,7 @@ public final class QuestionFinder<T> {
         boolean isRepeat = questionsOn(topic)
                 .anyMatch(one -> one.run().ending().startsWith(headline)
                         && (!mayRepeat || one.method().equals(edit.method())));
+        if (isRepeat) repeats.add(edit);
         boolean isOwn = !isRepeat && plan.topics().stream().takeWhile(other -> other != topic)
                 .allMatch(earlier -> passes(changed, earlier));
         if (!isOwn || !worksWithoutFaults(changed, MANY_RUNS)) return Optional.empty();

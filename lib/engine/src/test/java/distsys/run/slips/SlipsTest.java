@@ -51,6 +51,8 @@ class SlipsTest {
             log('hello'); | "hello"
             seen = []; | new ArrayList<>()
             # don't | starts with //
+            left = left // 2; | divide integers with /
+            left = 4   // 1, 2 or 3 | add ;
             self.seen.add(1); | write this
             attempt = None; | write null
             left = len(seen); | seen.size()
