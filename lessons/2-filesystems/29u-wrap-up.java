@@ -198,7 +198,7 @@ drawCosts(victim, crashAt, timeout, lease)
 //
 // These problems carry no points, and you may skip any of them. What you miss comes back in your review.
 // This wrap-up counts as done once you
-// have <!-- in a notebook -->tried them all, or run its last cell.<!-- on the page: reached its end. -->
+// have <!-- in a notebook -->tried them all, or run its last cell.<!-- on the page: tried them all. -->
 
 // %% tags=["recorded"]
 // Problem: Break the failover

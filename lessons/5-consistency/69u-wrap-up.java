@@ -165,7 +165,7 @@ sideBySide(isolated, r, w)                     // Dynamo's writes have the 1 as 
 //
 // These problems carry no points, and you may skip any of them. What you miss comes back in your review.
 // This wrap-up counts as done once you
-// have <!-- in a notebook -->tried them all, or run its last cell.<!-- on the page: reached its end. -->
+// have <!-- in a notebook -->tried them all, or run its last cell.<!-- on the page: tried them all. -->
 //
 // <details><summary>The exact rules, if you want to look one up</summary>
 //
