@@ -808,7 +808,7 @@ outcome(survived).title("All three servers crash, and the tea survives")
         .mark(e -> e.kind() == Kind.RESTART && e.node().name().equals("n2"), "reads the tea from its disk")
 
 // %% [markdown]
-// On the right, every server ends up with both notes. Now try your own Raft, and then make the power cut last 400 ms. The coffee finds no
+// In this run, every server ends up with both notes. Now try your own Raft, and then make the power cut last 400 ms. The coffee finds no
 // leader, but the tea is missing too. Is it lost?
 
 // %% jupyter={"source_hidden": true}

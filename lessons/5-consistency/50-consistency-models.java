@@ -79,7 +79,7 @@ var slowWrite = Story.of("""
 timeline(slowWrite, Model.LINEARIZABLE).title("Could a single copy have done this?")
 
 // %% [markdown]
-// It could, and the dots show how. Each marks an instant at which its operation might have taken effect. From left to right, they say:
+// It could, and the dots show how. Each marks an instant at which its operation might have taken effect. In order of time, they say:
 // write 12, read 12, write 31, read 31. Every read returns the last write before it, just as it would with one copy.
 //
 // > A history is **linearizable** if we can choose one instant within each operation, its *linearization point*, such that every read
@@ -409,11 +409,11 @@ grade("50-register-checker", MyChecker.class)
 // What can we give up in order to wait less? Linearizability makes two promises: all clients see the operations in one *order*, and that
 // order agrees with real time, which gives us *recency*. Let's keep only the first.
 //
-// Go back to Bob's stale read. If real time no longer counts, we may slide his bar to the left, as if he had asked earlier.
+// Go back to Bob's stale read. If real time no longer counts, we may slide his bar back in time, as if he had asked earlier.
 
 // %% jupyter={"source_hidden": true}
 // Drawing: Bob's stale read, slid into the past
-Timeline.of("Slide Bob’s read to the left, and one order explains it", "the order: write 12, read 12, write 31", List.of(
+Timeline.of("Slide Bob’s read back in time, and one order explains it", "the order: write 12, read 12, write 31", List.of(
         new Timeline.Bar("Ann", "write gate=12", 1, 2, "", "", false),
         new Timeline.Bar("Ann", "write gate=31", 5, 6, "", "", false),
         new Timeline.Bar("Bob, really", "read gate→12", 7, 8, "", "", false),
@@ -462,7 +462,7 @@ Timeline.of("Eve sees an answer without its question", "each operation may have 
         new Timeline.Bar("Eve", "read question→nothing", 9, 10, "", "", true))).follow("question", "answer")
 
 // %% [markdown]
-// Follow the bars from left to right, and you find a chain in which each operation may have *caused* the next. Eve's last read is at the
+// Follow the bars in order of time, and you find a chain in which each operation may have *caused* the next. Eve's last read is at the
 // end of that chain, so it should not miss the write at its start.
 //
 // Much as with lesson 15's happened-before, we say that operation A **causally precedes** B if

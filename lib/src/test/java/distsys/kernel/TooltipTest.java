@@ -67,6 +67,8 @@ class TooltipTest {
         jshell.eval("import distsys.algo.crdt.*;");
         assertEquals("boolean isNewerThan(Item other)\nWhether this replaces other, which may be null.",
                 at("new Item(1, 1, null).isNewer|Than(null)"));
+        assertEquals("Item(Object value, int number, NodeId by)", at("new It|em(1, 1, null)").lines().findFirst().orElseThrow()
+                .replace("record ", ""));
         assertTrue(at("new PnCounter(null, null).incl|udes(null)").startsWith("boolean includes(S other)\nWhether other has no news"));
     }
 

@@ -83,8 +83,8 @@ final class Tooltip {
         var all = new ArrayList<Entry>();
         boolean foreign = false;
         for (Documentation d : jshell.sourceCodeAnalysis().documentation(text, text.length(), false)) {
-            // JShell prints a record's components between its name and its method's.
-            String signature = d.signature().replaceFirst("\\([^()]*\\)(?=\\.)", "");
+            // JShell prints a record's components after its name, before a method's name or a constructor's parameters.
+            String signature = d.signature().replaceFirst("\\([^()]*\\)(?=[.(])", "");
             var printed = Printed.of(signature);
             List<Described> ours = described(printed.type()).stream().filter(printed::names).toList();
             for (Described one : ours) all.add(entry(one, printed.variable()));

@@ -24,7 +24,7 @@ public record PnCounter(GCounter added, GCounter taken) implements Crdt<PnCounte
         return merge(addDelta(who, amount));
     }
 
-    /** The news of that alone. */
+    /** Only what {@link #add} would change, as a small counter that replicas can merge. */
     public PnCounter addDelta(NodeId who, long amount) {
         return amount >= 0 ? new PnCounter(added.addDelta(who, amount), GCounter.ZERO)
                 : new PnCounter(GCounter.ZERO, taken.addDelta(who, Math.negateExact(amount)));
