@@ -12,7 +12,7 @@ from urllib.parse import unquote, urlsplit
 from course.base.failure import Failure
 from course.content import contents
 from course.content.site_text import Prose
-from course.site import site, site_front, tab
+from course.site import site, site_front, site_javadoc, tab
 from course.site.site_cells import cells
 from course.site.site_pages import Site, place_of
 
@@ -30,6 +30,7 @@ class WholeSite(unittest.TestCase):
     def test_every_link_leads_to_a_page_and_to_a_heading_that_exist(self):
         anchors = {place: set(re.findall(r' id="([^"]+)"', html)) for place, html in self.pages.items()}
         files = {*self.files, Path("run/tree/index.html")}  # JupyterLite's build adds its file browser
+        files |= {site_javadoc.PLACE / page for page in site_javadoc.sources().values()}  # javadoc writes these
         broken = set()
         for place, html in self.pages.items():
             for address in set(re.findall(r'<(?:a href|img src)="(?!\w+:|/)([^"]*)"', html)):

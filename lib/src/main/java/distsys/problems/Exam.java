@@ -177,7 +177,7 @@ final class Exam {
         return versions;
     }
 
-    /** The one with the mildest flaws among some draws, which is added to the other versions'. */
+    /** Draws a few, and returns the one with the mildest flaws, after adding it to the others. */
     private Problem fresh(Generator<?> form, List<Problem> others, int tries) {
         Comparator<Problem> better = Comparator.<Problem, Integer>comparing(
                 one -> flaws(one, others)).thenComparing(Exam::mostOrders);
@@ -190,7 +190,7 @@ final class Exam {
         return best;
     }
 
-    /** Worst is a repeat, then more right orders than a key prints, then a neighbour's answers. */
+    /** Worst is a repeat, then more right orders than a key prints, then repeated answers. */
     private static int flaws(Problem problem, List<Problem> others) {
         if (others.stream().anyMatch(other -> other.text().equals(problem.text()))) return 3;
         if (mostOrders(problem) > Ordering.MOST_PRINTED) return 2;

@@ -98,12 +98,12 @@ public final class CellSources {
         Text current = texts.peek();
         if (current == null) return;
         String source = snippet.source();
+        int start = current.text.indexOf(source, current.cursor);
         // JShell completes a cell's last statement with a semicolon: COMPLETE_WITH_SEMI in SourceCodeAnalysis.Completeness.
-        String typed = source.endsWith(";") && !current.text.contains(source) ? source.substring(0, source.length() - 1) : source;
-        int start = current.text.indexOf(typed, current.cursor);
-        if (start < 0) start = current.text.indexOf(typed);
+        if (start < 0 && source.endsWith(";")) start = current.text.indexOf(source.substring(0, source.length() - 1), current.cursor);
+        if (start < 0) start = current.text.indexOf(source);
         if (start < 0) return; // a snippet of the kernel's own
-        current.cursor = start + typed.length();
+        current.cursor = start + source.length();
         int line = 1 + current.linesBefore + lineBreaks(current.text, start);
         origins.put(snippet.id(), new Origin(cell, line, source));
         versions.put(snippet, origins.get(snippet.id()));

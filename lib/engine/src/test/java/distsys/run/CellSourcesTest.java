@@ -30,7 +30,8 @@ class CellSourcesTest {
     @Test @Tag("slow") @DisplayName("is found in a statement that JShell has completed with a semicolon")
     void completed() {
         try (JShell shell = JShell.builder().executionEngine("local").build()) {
-            sources.begin("int a = 1;\n\nint b = 2");
+            sources.begin("int b = 2;\n\nint b = 2");
+            sources.seen(shell.eval("int b = 2;").getFirst().snippet());
             var snippet = shell.eval("int b = 2;").getFirst().snippet();
             sources.seen(snippet);
             assertEquals(3, sources.firstLine(snippet));

@@ -42,7 +42,7 @@ public record GCounter(List<Total> totals) implements Crdt<GCounter> {
         return merge(addDelta(who, amount));
     }
 
-    /** The news of that alone: the new total of {@code who}. A sum, not a summand, so that hearing it twice does no harm. */
+    /** A delta with only that change: the new total of {@code who}. A sum, not a summand, so that hearing it twice does no harm. */
     public GCounter addDelta(NodeId who, long amount) {
         if (amount < 0) throw new IllegalArgumentException("a counter that only grows cannot add " + amount + "; a PnCounter can");
         return amount == 0 ? ZERO : new GCounter(List.of(new Total(who, Math.addExact(of(who), amount))));

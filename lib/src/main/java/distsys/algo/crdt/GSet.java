@@ -36,7 +36,7 @@ public record GSet<E extends Comparable<E>>(List<E> elements) implements Crdt<GS
         return merge(addDelta(element));
     }
 
-    /** The news of that alone: the set of this element. */
+    /** A delta with only that change: the set of this element. */
     public GSet<E> addDelta(E element) {
         return new GSet<>(List.of(element));
     }

@@ -26,7 +26,7 @@ public record LwwRegister<V>(Optional<V> value, long stamp, NodeId who) implemen
         return merge(writeDelta(who, clock, value));
     }
 
-    /** The news of that alone, which here is the whole register. */
+    /** A delta with only that change, which here is the whole register. */
     public LwwRegister<V> writeDelta(NodeId who, long clock, V value) {
         return new LwwRegister<>(Optional.of(value), Math.max(clock, stamp + 1), who);
     }

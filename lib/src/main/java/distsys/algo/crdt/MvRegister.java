@@ -24,7 +24,7 @@ public record MvRegister<V>(Dotted<V> dots) implements Crdt<MvRegister<V>> {
         return merge(writeDelta(who, value));
     }
 
-    /** The news of that alone. */
+    /** A delta with only that change. */
     public MvRegister<V> writeDelta(NodeId who, V value) {
         return new MvRegister<>(dots.replaceDelta(who, _ -> true, value));
     }

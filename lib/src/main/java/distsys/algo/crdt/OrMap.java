@@ -32,7 +32,7 @@ public record OrMap<K, V>(Dotted<OrMap.Pair<K, V>> dots) implements Crdt<OrMap<K
         return merge(putDelta(who, key, value));
     }
 
-    /** The news of that alone. */
+    /** A delta with only that change. */
     public OrMap<K, V> putDelta(NodeId who, K key, V value) {
         return new OrMap<>(dots.replaceDelta(who, p -> p.key().equals(key), new Pair<>(key, value)));
     }
@@ -42,7 +42,7 @@ public record OrMap<K, V>(Dotted<OrMap.Pair<K, V>> dots) implements Crdt<OrMap<K
         return merge(removeDelta(key));
     }
 
-    /** The news of that alone. */
+    /** A delta with only that change. */
     public OrMap<K, V> removeDelta(K key) {
         return new OrMap<>(dots.removeDelta(p -> p.key().equals(key)));
     }

@@ -29,7 +29,7 @@ public record OrSet<E>(Dotted<E> dots) implements Crdt<OrSet<E>> {
         return merge(addDelta(who, element));
     }
 
-    /** The news of that alone. */
+    /** A delta with only that change. */
     public OrSet<E> addDelta(NodeId who, E element) {
         return new OrSet<>(dots.replaceDelta(who, element::equals, element));
     }
@@ -39,7 +39,7 @@ public record OrSet<E>(Dotted<E> dots) implements Crdt<OrSet<E>> {
         return merge(removeDelta(element));
     }
 
-    /** The news of that alone. */
+    /** A delta with only that change. */
     public OrSet<E> removeDelta(E element) {
         return new OrSet<>(dots.removeDelta(element::equals));
     }

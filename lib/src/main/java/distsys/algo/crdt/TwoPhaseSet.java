@@ -26,7 +26,7 @@ public record TwoPhaseSet<E extends Comparable<E>>(GSet<E> added, GSet<E> remove
         return merge(addDelta(element));
     }
 
-    /** The news of that alone. */
+    /** A delta with only that change. */
     public TwoPhaseSet<E> addDelta(E element) {
         return new TwoPhaseSet<>(GSet.of(List.of(element)), GSet.empty());
     }
@@ -36,7 +36,7 @@ public record TwoPhaseSet<E extends Comparable<E>>(GSet<E> added, GSet<E> remove
         return merge(removeDelta(element));
     }
 
-    /** The news of that alone: nothing, if {@code element} is not in the set. */
+    /** A delta with only that change: nothing, if {@code element} is not in the set. */
     public TwoPhaseSet<E> removeDelta(E element) {
         // §3.3.2: its precondition is that the element is there.
         return contains(element) ? new TwoPhaseSet<>(GSet.empty(), GSet.of(List.of(element))) : empty();

@@ -29,10 +29,9 @@ final class StepContrast {
      */
     static String of(Event step, Trace original, Trace changed, Set<String> inherited) {
         List<Event> right = effects(step, original), wrong = effects(step, changed);
-        boolean crashes = wrong.getLast().kind() == Kind.CRASH
-                || right.getLast().kind() == Kind.CRASH;
-        // A crash cuts the step short, so the original may only seem not to send.
-        if (crashes && syncsFirst(right) && !syncsFirst(wrong)
+        boolean isCutShort = right.getLast().kind() == Kind.CRASH;
+        // The original only seems not to send, since it has crashed between its sync and its send.
+        if (isCutShort && syncs(right) && all(Kind.SEND, right).isEmpty() && !syncsFirst(wrong)
                 && !all(Kind.SEND, wrong).isEmpty()) {
             return "It saves its state, and syncs, before it sends.";
         }
@@ -43,7 +42,9 @@ final class StepContrast {
         } else if (syncsFirst(right) && !syncsFirst(wrong)) {
             sentences.add("It syncs before it sends.");
         }
-        if (crashes) return String.join(" ", sentences);        // a crashed node has no fields
+        if (isCutShort || wrong.getLast().kind() == Kind.CRASH) {
+            return String.join(" ", sentences);         // a crashed node has no fields
+        }
         Map<String, String> after = original.state(step.node(), right.getLast().seq());
         Map<String, String> instead = changed.state(step.node(), wrong.getLast().seq());
         List<String> fields = new TreeSet<>(after.keySet()).stream()

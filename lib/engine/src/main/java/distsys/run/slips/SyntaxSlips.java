@@ -158,8 +158,9 @@ final class SyntaxSlips {
                     yield "a method cannot be declared inside another: move it out into the class";
                 }
                 if (!problem.code().startsWith("expected")) yield null;
-                // A divisor, unlike a remark that begins with a number, is followed by nothing or by more code.
-                boolean isDivision = source.substring(problem.at(), lineEnd).matches(" ?// *\\d[\\w.]* *([-+*/%);].*)?");
+                // Unlike a remark that begins with a number, a divisor ends the line or is followed by more code.
+                boolean isDivision = source.substring(problem.at(), lineEnd)
+                        .matches(" *// *\\d.*[;{] *| ?// *\\d[\\w.]*( *| *[-+*/)<>=].*| +%.*)");
                 if (isDivision) yield "// starts a comment: divide integers with /";
                 // JShell hides a diagnostic's arguments, but a token is spelled the same in every language.
                 if (problem.message().contains(";") && after.matches("\\s*(\\}.*)?")) yield "a semicolon is missing: add ; here";

@@ -52,6 +52,8 @@ class SlipsTest {
             seen = []; | new ArrayList<>()
             # don't | starts with //
             left = left // 2; | divide integers with /
+            boolean few = left  // 2 > 1; | divide integers with /
+            left = 4 // 10% loss | add ;
             left = 4   // 1, 2 or 3 | add ;
             self.seen.add(1); | write this
             attempt = None; | write null
