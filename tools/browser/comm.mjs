@@ -26,6 +26,17 @@ export const notebook = notebookOf(Object.values(CELLS));
 const cell = (page, name) => notebookCell(page, Object.keys(CELLS).indexOf(name));
 export const cardOf = (page, name) => cell(page, name).locator('distsys-live');
 
+/** Runs in the page. It moves a cell's slider as soon as that appears, and so before the kernel has said that it knows the knob. */
+function moveFirstSliderToZero(cellElement) {
+  new MutationObserver((_, observer) => {
+    const slider = cellElement.querySelector('.ds-knob input');
+    if (!slider) return;
+    observer.disconnect();
+    slider.value = 0;
+    for (const type of ['input', 'change']) slider.dispatchEvent(new Event(type));
+  }).observe(cellElement, { childList: true, subtree: true });
+}
+
 /** `savedProgress()` returns the content of progress.json as text. `isBrief` leaves out the debugger, the knob and the incident. */
 export async function useOutputs(page, savedProgress, { isBrief = false } = {}) {
   const unlessBrief = (title, body) => isBrief || test.step(title, body);
@@ -66,9 +77,9 @@ export async function useOutputs(page, savedProgress, { isBrief = false } = {}) 
     expect(await page.evaluate(() => window.hacked)).toBeUndefined();
   });
 
-  await unlessBrief('a knob survives an exception', async () => {
+  await unlessBrief('a knob keeps a move that is made at once, and survives an exception', async () => {
+    await cell(page, 'knob').evaluate(moveFirstSliderToZero);
     const card = await run('knob');
-    await card.getByRole('slider').press('Home');
     await expect(card).toContainText('ArithmeticException');
     await card.getByRole('slider').press('ArrowRight');
     await expect(card.locator('.ds-result')).toContainText('The quotient is 90');

@@ -22,7 +22,7 @@ def read(file: Path) -> Result:
             elif test["status"] == "skipped":
                 skipped.append(f"{name}: it did not run to its end")
             else:
-                reasons = [first_line(error) for result in test["results"] for error in result["errors"]]
+                reasons = [first_line(error) + place(error) for result in test["results"] for error in result["errors"]]
                 failures.append(": ".join([name, *reasons[:1]]))
     # Errors outside any test: a file that does not load, or the deadline of the whole run.
     return Result(passed, [*failures, *map(first_line, report["errors"])], skipped)
@@ -36,3 +36,9 @@ def specs(suite: dict[str, Any]) -> Iterator[dict[str, Any]]:
 
 def first_line(error: dict[str, Any]) -> str:
     return COLOUR.sub("", error.get("message") or error.get("value", "")).strip().partition("\n")[0]
+
+
+def place(error: dict[str, Any]) -> str:
+    """Which assertion failed. A long test has many of one kind, and some CI services keep nothing but the summary."""
+    location = error.get("location")
+    return f" at {Path(location['file']).name}:{location['line']}" if location else ""

@@ -25,6 +25,11 @@ class Reading(unittest.TestCase):
         self.assertEqual(self.read([{"specs": [spec("opens", "expected")], "suites": [inner]}]),
                          Result(1, ["a.spec.mjs:3 saves: Error: lost"], []))
 
+    def test_a_failure_names_its_assertion(self):
+        failed = spec("saves", "unexpected", "Error: lost")
+        failed["tests"][0]["results"][0]["errors"][0]["location"] = {"file": "/x/comm.mjs", "line": 83, "column": 24}
+        self.assertEqual(self.read([{"specs": [failed]}]).failures, ["a.spec.mjs:3 saves: Error: lost at comm.mjs:83"])
+
     def test_a_run_that_is_cut_off_fails(self):
         self.assertEqual(self.read([{"specs": [spec("saves", "skipped")]}], [{"message": "Timed out"}]),
                          Result(0, ["Timed out"], ["a.spec.mjs:3 saves: it did not run to its end"]))

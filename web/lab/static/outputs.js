@@ -60,17 +60,24 @@ export function connectOutputs(tracker, actions) {
     const [panel, cell] = place(element), action = element.getAttribute('action');
     if (!cell) return;
     const run = () => actions.runCells(panel.content, [cell], panel.sessionContext);
-    const hasSlider = offerSlider(element, cell.model, () => element.isLive || run());
+    const isPreview = Boolean(element.closest('.distsys-preview'));
+    const connecting = connect(element, (question) => send(panel, question), cell.model);
+    // If the kernel turns out to know the knob, it goes on from the slider's position. Running the cell again would then reset it.
+    const wake = async () => {
+      if (!isPreview) await Promise.allSettled([connecting]);
+      if (!element.isLive && cell.node.contains(element)) run();
+    };
+    const hasSlider = offerSlider(element, cell.model, wake);
     // A reader may not see the cell's code, and need not wait for Java to find out that this is only a preview.
     const invite = () => note(element, action && !hasSlider && (panel.content.hasClass('distsys-reading')
       ? Object.assign(document.createElement('button'), { onclick: run, textContent: action[0].toUpperCase() + action.slice(1) })
       : `To ${action}, run this cell.`));
-    if (element.closest('.distsys-preview')) {
+    if (isPreview) {
       element.toggleAttribute('data-starts-java', true);
       invite();
     }
     try {
-      const isKnown = await connect(element, (question) => send(panel, question), cell.model);
+      const isKnown = await connecting;
       element.toggleAttribute('data-starts-java', !isKnown);
       if (isKnown) note(element, '');
       else invite();
