@@ -46,6 +46,14 @@ class GradescopeTest {
         assertTrue(result.at("/tests/0/output").asText().contains("NumberFormatException"), result::toString);
     }
 
+    @Test @DisplayName("tells unfinished code from a missing answer")
+    void unfinished() throws Exception {
+        String stub = "throw new UnsupportedOperationException(\\\"not written yet\\\");"; // escaped for JSON
+        Files.writeString(upload.resolve("mine.ipynb"), ClassOfPlatformsTest.notebook("4").replace("return 4;", stub));
+        JsonNode result = grade("00-first-cell", "single");
+        assertTrue(result.at("/tests/0/output").asText().startsWith("Your code is unfinished:"), result::toString);
+    }
+
     @Test @DisplayName("has no score if the grader failed")
     void fault() throws Exception {
         String result = Gradescope.results(List.of(Marks.Mark.without(Marks.FAULT, null, 1)), List.of());

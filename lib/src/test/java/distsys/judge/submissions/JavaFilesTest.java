@@ -74,6 +74,14 @@ class JavaFilesTest {
                 "package a;\nclass Other { static int max() { return 4; } }").problem().contains("as in Other.max."));
     }
 
+    @Test @DisplayName("is left as it is if a name has more parts than the stack can take")
+    void longName() {
+        String name = "a.".repeat(50_000) + "B";
+        for (String source : List.of("import " + name + ";", "package " + name + ";", "class A extends " + name + " { }")) {
+            assertEquals(List.of(source), read(source).cells());
+        }
+    }
+
     @Test @DisplayName("is found in a folder, in a project and in an archive, and belongs to its student")
     void places() throws Exception {
         Path submitted = Files.createDirectory(place.resolve("submitted"));

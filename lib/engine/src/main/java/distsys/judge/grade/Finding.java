@@ -53,8 +53,8 @@ public record Finding(String key, String sentence, Property.Kind kind, int point
                 coverage, digest, printed, run, outcomes);
     }
 
-    /** The headline for display. Programs compare {@link #NO_ANSWER}, but to a learner it reads as if a node had not replied. */
-    String shownHeadline() {
+    /** The headline for display. It rewords "No answer:", which programs compare, but which reads as if a node had not replied. */
+    public String shownHeadline() {
         return headline.equals(NO_ANSWER) ? "Your code is unfinished:" : headline;
     }
 

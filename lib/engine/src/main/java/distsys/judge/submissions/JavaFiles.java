@@ -83,13 +83,25 @@ public final class JavaFiles {
         try {
             task.parse().forEach(units::add);
         } catch (IOException | RuntimeException | StackOverflowError unreadable) {
-            return new Work(sources, Work.handedIn(sources), "", true);         // JShell will say what is wrong with it
+            return asWritten();
         }
+        try {
+            return adapted(units, Trees.instance(task).getSourcePositions(), assignment);
+        } catch (StackOverflowError tooDeep) {      // javac parses a dotted name in a loop, but prints it recursively
+            return asWritten();
+        }
+    }
+
+    /** For files that cannot be analysed here. JShell will say what is wrong with them. */
+    private Work asWritten() {
+        return new Work(sources, Work.handedIn(sources), "", true);
+    }
+
+    private Work adapted(List<CompilationUnitTree> units, SourcePositions positions, String assignment) {
         var types = new ArrayList<Type>();
         for (CompilationUnitTree unit : units) for (ClassTree c : classes(unit)) types.add(type(c));
         var packages = new LinkedHashSet<String>();
         for (CompilationUnitTree unit : units) if (unit.getPackageName() != null) packages.add(unit.getPackageName().toString());
-        SourcePositions positions = Trees.instance(task).getSourcePositions();
         var cells = new ArrayList<String>();
         for (int i = 0; i < units.size(); i++) cells.add(cell(sources.get(i), units.get(i), packages, types, positions));
         if (!problem.isEmpty()) return Work.broken(problem, true);

@@ -38,7 +38,7 @@ public record Result(String key, String work, String student, String exercise, S
         var failing = new ArrayList<String>();
         for (Finding f : report.findings()) if (f.verdict() == Verdict.FAIL && report.problem().isEmpty()) failing.add(f.sentence());
         Finding first = report.failure();
-        String why = !report.problem().isEmpty() ? report.problem() : first == null ? "" : first.headline() + " " + first.detail();
+        String why = !report.problem().isEmpty() ? report.problem() : first == null ? "" : first.shownHeadline() + " " + first.detail();
         List<Part> parts = report.findings().stream()
                 .map(f -> new Part(f.sentence(), f.earned(), f.points(), explanation(f, report))).toList();
         return new Result(key, work, student, exercise.id(), exercise.title(), report.verdict(), report.points(), report.outOf(), why,
@@ -47,7 +47,7 @@ public record Result(String key, String work, String student, String exercise, S
 
     private static String explanation(Finding finding, Report report) {
         if (finding.verdict() == Verdict.PASS) return "";
-        String text = (finding.headline() + " " + finding.detail()).strip();
+        String text = (finding.shownHeadline() + " " + finding.detail()).strip();
         if (text.isEmpty()) return report.problem().isEmpty() ? "This test was not run." : report.problem();
         return finding.expected().isEmpty() ? text : text + "\nExpected " + finding.expected() + ", got " + finding.got() + ".";
     }
