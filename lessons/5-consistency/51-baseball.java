@@ -693,7 +693,7 @@ ruleSwitch(2, () -> possible(7, false)).show(found -> "The fan can read " + foun
 // %% [markdown]
 // #### One late message
 //
-// Here the primary makes the seven writes of section 1, and sends each to A and B. From left to right, the runs are scored by home,
+// Here the primary makes the seven writes of section 1, and sends each to A and B. In order, the runs are scored by home,
 // **visitors**, home, home, **visitors**, home and home. Then the fan asks A for the visitors' runs and B for the home team's. Which write
 // must A be missing for him to read 1-5? Click that message to delay it.
 
