@@ -77,7 +77,7 @@ export async function useOutputs(page, savedProgress, { isBrief = false } = {}) 
     expect(await page.evaluate(() => window.hacked)).toBeUndefined();
   });
 
-  await unlessBrief('a knob keeps a move that is made at once, and survives an exception', async () => {
+  await unlessBrief('a knob keeps an immediate move, and survives an exception', async () => {
     await cell(page, 'knob').evaluate(moveFirstSliderToZero);
     const card = await run('knob');
     await expect(card).toContainText('ArithmeticException');

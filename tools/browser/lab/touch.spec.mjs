@@ -24,5 +24,8 @@ test('outputs reach the kernel, and say what to do once it has forgotten them', 
     await lab.open('touch.ipynb');
     await expect(card).toContainText('To change this run, run this cell.');
     await expect(card.locator('.ds-trace input[type=range]')).toBeVisible();
+    const knob = cardOf(page, 'knob');
+    await knob.getByRole('slider').press('End');
+    await expect(knob).toContainText('The quotient is 10');
   });
 });

@@ -1,4 +1,4 @@
-// The manual leaves the details of calls to the Javadoc, which a step of its own adds to the site.
+// The manual leaves the details of calls to the Javadoc, which a separate build step adds to the site.
 import { expect, expectSeen } from '../fixtures.mjs';
 import { test } from './changing-site.mjs';
 

@@ -5,6 +5,8 @@ import { connect, watch } from './live.js';
 /** As in distsys.kernel.Pictures. */
 const TARGET = 'distsys', UNKNOWN = '{"unknown":true}';
 const lines = new WeakMap();
+/** The knobs whose cells were run again because their slider was moved. */
+const beingReplaced = new WeakSet();
 let asked = 0;
 
 /** One comm for each connection to a kernel. A restart disposes of it. */
@@ -60,24 +62,24 @@ export function connectOutputs(tracker, actions) {
     const [panel, cell] = place(element), action = element.getAttribute('action');
     if (!cell) return;
     const run = () => actions.runCells(panel.content, [cell], panel.sessionContext);
-    const isPreview = Boolean(element.closest('.distsys-preview'));
-    const connecting = connect(element, (question) => send(panel, question), cell.model);
-    // If the kernel turns out to know the knob, it goes on from the slider's position. Running the cell again would then reset it.
-    const wake = async () => {
-      if (!isPreview) await Promise.allSettled([connecting]);
-      if (!element.isLive && cell.node.contains(element)) run();
+    const wake = () => {
+      if (element.isLive || beingReplaced.has(element)) return;
+      beingReplaced.add(element);
+      run().finally(() => cell.node.contains(element) && beingReplaced.delete(element)); // the run may have been canceled
     };
+    // A knob that comes to life uses up the slider's remembered position, which is meant for its replacement.
+    const ask = (question) => send(panel, question).then((answer) => beingReplaced.has(element) ? UNKNOWN : answer);
     const hasSlider = offerSlider(element, cell.model, wake);
     // A reader may not see the cell's code, and need not wait for Java to find out that this is only a preview.
     const invite = () => note(element, action && !hasSlider && (panel.content.hasClass('distsys-reading')
       ? Object.assign(document.createElement('button'), { onclick: run, textContent: action[0].toUpperCase() + action.slice(1) })
       : `To ${action}, run this cell.`));
-    if (isPreview) {
+    if (element.closest('.distsys-preview')) {
       element.toggleAttribute('data-starts-java', true);
       invite();
     }
     try {
-      const isKnown = await connecting;
+      const isKnown = await connect(element, ask, cell.model);
       element.toggleAttribute('data-starts-java', !isKnown);
       if (isKnown) note(element, '');
       else invite();
