@@ -160,7 +160,7 @@ final class SyntaxSlips {
                 if (!problem.code().startsWith("expected")) yield null;
                 // Unlike a remark that begins with a number, a divisor ends the line or is followed by more code.
                 boolean isDivision = source.substring(problem.at(), lineEnd)
-                        .matches(" *// *\\d.*[;{] *| ?// *\\d[\\w.]*( *| *[-+*/)<>=].*| +%.*)");
+                        .matches(" *// *\\d.*[;{] *| ?// *\\d[\\w.]*( *| *([-+*/)<>;]|==).*| +%.*)");
                 if (isDivision) yield "// starts a comment: divide integers with /";
                 // JShell hides a diagnostic's arguments, but a token is spelled the same in every language.
                 if (problem.message().contains(";") && after.matches("\\s*(\\}.*)?")) yield "a semicolon is missing: add ; here";

@@ -53,6 +53,9 @@ class SlipsTest {
             # don't | starts with //
             left = left // 2; | divide integers with /
             boolean few = left  // 2 > 1; | divide integers with /
+            left = left // 2; // half | divide integers with /
+            left = 0 // 0 = off | add ;
+            left = 1 // 1 => leader | add ;
             left = 4 // 10% loss | add ;
             left = 4   // 1, 2 or 3 | add ;
             self.seen.add(1); | write this
