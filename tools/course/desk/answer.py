@@ -4,6 +4,7 @@ import difflib
 import json
 import re
 from pathlib import Path
+from xml.etree import ElementTree
 from xml.sax.saxutils import escape
 
 from ..base.cli_parser import Parser
@@ -23,7 +24,7 @@ TEMPLATES = TOOLS / "templates" / "answer"
 IMPORTS = ENGINE / "src/main/resources/distsys/run/imports.jsh"
 HOW = "\n\n---\nPut your code"  # what the assignment says of its cells, from there on
 SOURCES, TESTS = Path("src/main/java"), Path("src/test/java")
-PLUGIN = re.compile(r"<plugin><groupId>[\w.]+</groupId><artifactId>maven-(?:resources|compiler|surefire)-plugin.*</plugin>")
+PLUGINS = ("maven-resources-plugin", "maven-compiler-plugin", "maven-surefire-plugin")
 # Maven takes it only when it runs tests, so a build of the library does not bring it.
 TEST_RUNNER = "org/apache/maven/surefire/surefire-junit-platform"
 
@@ -98,13 +99,20 @@ def own(name: str, stub: str, lesson: str) -> str:
     return written if re.search(rf"\b(class|record)\s+{name}\b", written) else ""
 
 
-def plugins() -> str:
-    """The versions that the library is built with: those are there already."""
-    return "\n".join(f"      {plugin}" for plugin in PLUGIN.findall((ROOT / "pom.xml").read_text(encoding="utf-8")))
+def with_plugins(pom: str) -> str:
+    """Pins the plugins that a POM doesn't name to the versions that the library is built with, since those are there already.
+
+    Maven 3.8's default versions know neither `maven.compiler.release` nor JUnit 5.
+    """
+    ours = {plugin.findtext("{*}artifactId"): plugin.findtext("{*}version")
+            for plugin in ElementTree.parse(ROOT / "pom.xml").iterfind("{*}build/{*}pluginManagement/{*}plugins/{*}plugin")}
+    pins = "".join(f"\n      <plugin><artifactId>{name}</artifactId><version>{ours[name]}</version></plugin>"
+                   for name in PLUGINS if name not in pom)
+    return pom.replace("<plugins>", f"<plugins>{pins}", 1)
 
 
 def pom_marks(name: str) -> dict[str, str]:
-    return {"@ID@": name, "@VERSION@": artifact.version(), "@PLUGINS@": plugins(), "@JDK@": escape(str(jdk.find().home))}
+    return {"@ID@": name, "@VERSION@": artifact.version(), "@JDK@": escape(str(jdk.find().home))}
 
 
 def fill(template: str, marks: dict[str, str]) -> str:
@@ -115,7 +123,7 @@ def fill(template: str, marks: dict[str, str]) -> str:
 
 
 def write(name: str, cells: list[Cell]) -> tuple[Path, str]:
-    """The project's folder, and what became of the answer. No file that exists is written again, but for the library's version."""
+    """The project's folder, and what became of the answer. No file that exists is written again, but for the versions in its POM."""
     folder = ANSWERS / name
     answer = next(found[2] for cell in cells if (found := GRADED.fullmatch(cell["source"])))
     marks = pom_marks(name) | {"@CLASS@": answer}
@@ -129,7 +137,7 @@ def write(name: str, cells: list[Cell]) -> tuple[Path, str]:
         write_atomically(folder / TESTS / "AnswerTest.java", fill("AnswerTest.java", marks))
     pom = folder / "pom.xml"
     text = pom.read_text(encoding="utf-8") if pom.exists() else fill("pom.xml", marks)
-    current = re.sub(r"(<distsys\.version>)[^<]*", rf"\g<1>{artifact.version()}", text)
+    current = re.sub(r"(<distsys\.version>)[^<]*", rf"\g<1>{artifact.version()}", with_plugins(text))
     if not pom.exists() or current != text:
         write_atomically(pom, current)
     return folder, said
@@ -140,7 +148,7 @@ def fetch_test_runner() -> None:
     if any((artifact.repository() / TEST_RUNNER).glob("*/*.jar")):
         return
     trial = STATE / "trial"
-    write_atomically(trial / "pom.xml", fill("pom.xml", pom_marks("trial")))
+    write_atomically(trial / "pom.xml", with_plugins(fill("pom.xml", pom_marks("trial"))))
     write_atomically(trial / TESTS / "TrialTest.java", "class TrialTest { @org.junit.jupiter.api.Test void runs() {} }\n")
     progress("fetching what Maven needs to run tests …")
     try:

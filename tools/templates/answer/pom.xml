@@ -19,7 +19,6 @@
 
   <build>
     <plugins>
-@PLUGINS@
     </plugins>
   </build>
 

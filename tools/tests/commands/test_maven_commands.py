@@ -4,9 +4,10 @@
 import json
 import re
 import shutil
+import subprocess
 
 from course.base.paths import EXERCISES, SOLUTIONS
-from course.install import artifact
+from course.install import artifact, jdk, maven
 
 from .harness import CommandTest, covers
 
@@ -28,6 +29,10 @@ class WithMaven(CommandTest):
         self.course("answer", "15-lamport-clock")
         self.assertIn("YOUR CODE HERE", self.read("desk/answers/15-lamport-clock/src/main/java/LamportClock.java"))
         self.assertTrue(list(repository.glob("distsys/distsys/*/distsys-*.jar")))
+        pom = self.folder / "desk/answers/15-lamport-clock/pom.xml"
+        tested = subprocess.run([maven.command(), "-B", "-f", pom, "test"], env=self.variables | {"JAVA_HOME": str(jdk.find().home)},
+                                capture_output=True, encoding="utf-8", errors="replace")
+        self.assertRegex(tested.stdout, "(?s)Tests run: 1, Failures: 1.*not written yet")
 
     @covers("similar")
     def test_similar_finds_a_copy(self):

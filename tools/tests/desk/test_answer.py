@@ -1,6 +1,7 @@
 """An exercise becomes a project for an editor, once, and what is written there stays."""
 
 import json
+import re
 import tempfile
 import unittest
 from pathlib import Path
@@ -58,6 +59,15 @@ class Project(unittest.TestCase):
         self.assertFalse(old.exists())
         self.assertIn(f"<distsys.version>{artifact.version()}<", pom.read_text(encoding="utf-8"))
         self.assertIn("<version>7<", pom.read_text(encoding="utf-8"))
+
+    def test_a_project_of_an_earlier_release_gets_the_plugins_that_it_lacks(self) -> None:
+        pom = self.written()[0] / "pom.xml"
+        whole = pom.read_text(encoding="utf-8")
+        older = [line for line in whole.splitlines() if not re.search("(compiler|surefire)-plugin", line)]
+        pom.write_text("\n".join(older))
+        self.written()
+        self.assertCountEqual(pom.read_text(encoding="utf-8").splitlines(), whole.splitlines())
+        self.assertEqual(len(older) + 2, len(whole.splitlines()))
 
     def test_begins_with_the_class_that_stands_in_the_notebook(self) -> None:
         cells = ["class LamportClock { /* first */ }",
