@@ -460,8 +460,8 @@ public final class Cluster<N extends Node<?>> {
     }
 
     /**
-     * The run ends after {@code budget} events, if it has not ended before; {@value Settings#EVENTS} if not set. Example: {@code cluster(3,
-     * Chatter::new).events(100_000)}
+     * The run ends after {@code budget} scheduled events, such as deliveries and timers; {@value Settings#EVENTS} if not set. A trace has
+     * more, since it also lists what handlers do. Example: {@code cluster(3, Chatter::new).events(100_000)}
      */
     public Cluster<N> events(long budget) {
         return set(settings.withEvents(budget));
