@@ -1,4 +1,4 @@
-// Fences all three servers and takes any two replies. If a failover stalls, it starts over in a new epoch.
+// Fences all three servers and takes any two replies. If a failover stalls for a second, it starts over in a new epoch.
 import distsys.algo.failover.Controller;
 
 class AnyMajority extends Controller {
@@ -19,7 +19,7 @@ class AnyMajority extends Controller {
         }
         if (primary != null) return;
         looks++;
-        if (looks > 14) startOver();
+        if (looks > 20) startOver();
         for (NodeId server : servers()) fence(server, epoch);
     }
 

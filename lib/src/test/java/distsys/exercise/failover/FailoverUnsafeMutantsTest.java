@@ -50,6 +50,12 @@ final class FailoverUnsafeMutantsTest extends UnsafeMutants {
         assertFails("stays", rightAnswer("running-best").replace("heard.put(primary, now());", ""));
     }
 
+    /** Replies may be very late. If each takes longer than an attempt lasts, no failover ever ends. */
+    @Tag("slow")
+    @Test void aFailoverMustNotStartOverWithinASecond() throws IOException {
+        assertFails("again", rightAnswer("any-majority").replace("looks > 20", "looks > 14"));
+    }
+
     @Tag("slow")
     @Test void lateRepliesMustNotChangeWhichServerIsWatched() {
         String guard = "if (!fencing || of != epoch || server.equals(primary)) return;";
