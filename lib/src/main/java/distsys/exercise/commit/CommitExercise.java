@@ -210,8 +210,9 @@ public final class CommitExercise implements Interviewed {
                     + "finish only in `decision`."})
     @DisplayName("It is all or nothing, whichever nodes crash and whatever is lost or late")
     void agree(Trials<Party> trials) {
-        trials.ifNever(VOTED).andOnce(trial -> agree(trial, Transaction.of(trial, Weather.EXILE)))
-                .each(trial -> inAllWeathers(trial, all -> agree(trial, all)));
+        trials.ifNever(VOTED).andOnce(trial -> {
+            for (Weather weather : List.of(Weather.EXILE, Weather.UNATTENDED)) agree(trial, Transaction.of(trial, weather));
+        }).each(trial -> inAllWeathers(trial, all -> agree(trial, all)));
     }
 
     static void inAllWeathers(Trial<Party> trial, Consumer<Transaction> check) {

@@ -45,7 +45,8 @@ final class Transaction {
         /** A node that may still abort crashes when it has said so, and is back in time for a late Prepare or for late votes. */ RELAPSE,
         /** The vote of the last participant arrives after all others. */ STRAGGLER,
         /** An {@link #OUTAGE} of minutes. */ EXILE,
-        /** Like {@link #CALM}, but the outcome is certain to be commit. */ WILLING;
+        /** Like {@link #CALM}, but the outcome is certain to be commit. */ WILLING,
+        /** A {@link #RELAPSE} while the coordinator is down, so that none of its timeouts ends the transaction first. */ UNATTENDED;
 
         /** The one from {@link #BLOCKED} to {@link #MIDWAY} that this trial has. They are so narrow that a few runs of each are enough. */
         static Weather extra(Trial<Party> trial) {
@@ -255,6 +256,8 @@ final class Transaction {
                 faults.add(new Fault.Partition(ms(21), outage(weather), List.of(chosen)));
             }
             case RELAPSE -> faults.addAll(relapse(draws, chosen));
+            case UNATTENDED -> faults.addAll(List.of(new Fault.Cut(ms(0), ms(21), List.of(0), List.of(chosen), true),
+                    new Fault.Crash(ms(21), ms(LONGEST), 0), new Fault.CrashInside(ms(21), ms(LONGEST - 20), chosen, 1)));
             case STRAGGLER -> faults.add(new Fault.Lag(ms(0), ms(11), List.of(0), List.of(machines - 1), ms(10)));
         }
         return with(settings, faults);

@@ -43,6 +43,13 @@ final class CommitUnsafeMutantsTest extends UnsafeMutants {
                 "tell(new Decision(commit)); finish(commit);"));
     }
 
+    /** A coordinator that repeats Prepare, and soon gives up, hides this bug unless it is down meanwhile. */
+    @Tag("slow")
+    @Test void aParticipantMustAbortBeforeItSaysSo() throws IOException {
+        assertFails("agree", rightAnswer("retries").replace("finish(false);\n            send(from, new Decision(false));",
+                "send(from, new Decision(false)); finish(false);"));
+    }
+
     @Tag("slow")
     @Test void aParticipantMustNotRepeatAVoteThatItNeverCast() throws IOException {
         assertFails("agree", rightAnswer("retries").replace("else if (voted) patience", "else patience"));
