@@ -99,16 +99,17 @@ def own(name: str, stub: str, lesson: str) -> str:
     return written if re.search(rf"\b(class|record)\s+{name}\b", written) else ""
 
 
-def with_plugins(pom: str) -> str:
-    """Pins the plugins that a POM doesn't name to the versions that the library is built with, since those are there already.
+def plugins() -> list[str]:
+    """Each plugin's name and version, as XML. They are the versions that the library is built with, since those are there already."""
+    versions = {plugin.findtext("{*}artifactId"): plugin.findtext("{*}version")
+                for plugin in ElementTree.parse(ROOT / "pom.xml").iterfind("{*}build/{*}pluginManagement/{*}plugins/{*}plugin")}
+    return [f"<artifactId>{name}</artifactId><version>{versions[name]}</version>" for name in PLUGINS]
 
-    Maven 3.8's default versions know neither `maven.compiler.release` nor JUnit 5.
-    """
-    ours = {plugin.findtext("{*}artifactId"): plugin.findtext("{*}version")
-            for plugin in ElementTree.parse(ROOT / "pom.xml").iterfind("{*}build/{*}pluginManagement/{*}plugins/{*}plugin")}
-    pins = "".join(f"\n      <plugin><artifactId>{name}</artifactId><version>{ours[name]}</version></plugin>"
-                   for name in PLUGINS if name not in pom)
-    return pom.replace("<plugins>", f"<plugins>{pins}", 1)
+
+def with_plugins(pom: str) -> str:
+    """Adds those that a POM doesn't name. Maven 3.8's default versions know neither `maven.compiler.release` nor JUnit 5."""
+    missing = [pin for name, pin in zip(PLUGINS, plugins(), strict=True) if name not in pom]
+    return pom.replace("<plugins>", "<plugins>" + "".join(f"\n      <plugin>{pin}</plugin>" for pin in missing), 1)
 
 
 def pom_marks(name: str) -> dict[str, str]:

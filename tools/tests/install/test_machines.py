@@ -164,7 +164,8 @@ class Maven(InAFolder):
     def test_the_manuals_pom_names_the_plugins_and_the_library_that_set_up_provides(self) -> None:
         for example in ("own-protocol", "hosted-library"):
             manual = (ROOT / "examples" / example / "pom.xml").read_text(encoding="utf-8")
-            self.assertIn(answer.plugins(), manual)
+            for plugin in answer.plugins():
+                self.assertIn(plugin, manual)
             self.assertIn(f"<distsys.version>{artifact.version()}<", manual)
 
 
