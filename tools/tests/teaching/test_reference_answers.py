@@ -10,6 +10,7 @@ import json
 import os
 import shutil
 import unittest
+from itertools import cycle
 
 from course.base.paths import LIBRARY, SOLUTIONS
 
@@ -17,7 +18,7 @@ from ..commands.harness import CommandTest
 
 RESOURCES = LIBRARY / "src/test/resources"
 HUNGRIEST = "46-raft-log"
-RAFT = ("46-raft-election", "46-raft-log", "46-raft-persistence", "46-raft-snapshots")
+OTHER_PARTS = ("46-raft-election", "46-raft-persistence", "46-raft-snapshots")
 full_depth = unittest.skipUnless(os.environ.get("COURSE_TEST_DEPTH") == "full", "left to --all")
 
 
@@ -52,7 +53,9 @@ class FullMarks(CommandTest):
 
     @full_depth
     def test_rafts_of_other_designs_side_by_side(self):
-        for file in sorted(RESOURCES.glob("right-answers/replica/*.jsh")):
-            for part in RAFT:
+        """ReplicaUnsafeMutantsTest runs every design's whole check of every part, within its JVM."""
+        designs = sorted(RESOURCES.glob("right-answers/replica/*.jsh"))
+        for file, other_part in zip(designs, cycle(OTHER_PARTS)):
+            for part in (HUNGRIEST, other_part):
                 self.hand_in(file.stem, part, file, "MyRaft.java")
         self.require_full_marks()
