@@ -21,7 +21,7 @@ test('on a phone, a reader touches a run and turns a knob without opening a note
   await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(320);
   await expectAccessible(card, { strict: true });
 
-  await press(knob, 'Move the slider');
+  await reach(knob);
   const slider = knob.getByRole('slider', { name: 'the shop crashes at (ms)' }), start = Number(await slider.inputValue());
   const before = await knob.locator('.ds-result').textContent();
   await slider.press('ArrowRight');

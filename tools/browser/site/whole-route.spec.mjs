@@ -47,7 +47,9 @@ test('Next alone leads through the main route, which ends with all its stops don
     await expect.soft(page.locator('.position')).toContainText(`Stop ${at + 1} of ${stops.length}`);
     for (const exercise of stop.exercises) await softStep(exercise.id, () => solve(page, exercise));
     if (stop.lesson === OWN_PAGE.lesson) await softStep('Your page', () => downloadOwnPage(page, stop));
-    for (const problem of await page.locator('.ds-problem').all()) {
+    // Proposed changes are optional, so the stop must count as done without them.
+    const required = page.locator('.ds-problem').filter({ hasNotText: 'A proposed change' });
+    for (const problem of await required.all()) {
       await problem.scrollIntoViewIfNeeded();
       await press(problem, 'Show the answer');
     }
