@@ -7,6 +7,8 @@ import { codeCells, difference, lessons, shown } from './outputs.mjs';
 
 const IN_FIREFOX = /^(00|15|17|50)-/;
 
+test.describe.configure({ mode: 'parallel' });
+
 for (const lesson of lessons()) {
   const name = basename(lesson, '.ipynb'), tag = IN_FIREFOX.test(name) ? ['@full', '@firefox'] : '@full';
   test(`${name} shows in a tab what it shows in the notebook`, { tag }, async ({ profile, site }) => {
