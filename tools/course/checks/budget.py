@@ -4,7 +4,7 @@ from collections.abc import Mapping
 
 # On two cores these may add up to at most 5 and 35 minutes. Beyond that, take from one part what you give to another.
 QUICK = {"lint": 30, "library": 410, "tools": 120, "assignments": 15, "lessons": 25}
-CI = {"lint": 120, "library": 780, "tools": 480, "assignments": 40, "lessons": 960, "grading": 550, "wild": 20, "browser": 890}
+CI = {"lint": 125, "library": 850, "tools": 540, "assignments": 25, "lessons": 870, "grading": 520, "wild": 50, "browser": 1020}
 
 
 def scaled(budgets: Mapping[str, float], slowness: float) -> dict[str, float]:
