@@ -24,8 +24,16 @@ test('outputs reach the kernel, and say what to do once it has forgotten them', 
     await lab.open('touch.ipynb');
     await expect(card).toContainText('To change this run, run this cell.');
     await expect(card.locator('.ds-trace input[type=range]')).toBeVisible();
-    const knob = cardOf(page, 'knob');
-    await knob.getByRole('slider').press('End');
+  });
+
+  await test.step('two moves of a saved knob run its cell once', async () => {
+    const knob = cardOf(page, 'knob'), slider = knob.getByRole('slider');
+    await slider.evaluate((input) => {
+      for (input.value of [5, 9]) for (const type of ['input', 'change']) input.dispatchEvent(new Event(type));
+    });
     await expect(knob).toContainText('The quotient is 10');
+    await slider.press('Home');
+    await expect(knob).toContainText('ArithmeticException');
+    await expect(page.locator('.jp-Cell', { has: page.locator('.ds-knob') }).locator('.jp-InputPrompt')).toHaveText('[1]:');
   });
 });

@@ -99,17 +99,21 @@ def own(name: str, stub: str, lesson: str) -> str:
     return written if re.search(rf"\b(class|record)\s+{name}\b", written) else ""
 
 
-def plugins() -> list[str]:
-    """Each plugin's name and version, as XML. They are the versions that the library is built with, since those are there already."""
-    versions = {plugin.findtext("{*}artifactId"): plugin.findtext("{*}version")
-                for plugin in ElementTree.parse(ROOT / "pom.xml").iterfind("{*}build/{*}pluginManagement/{*}plugins/{*}plugin")}
-    return [f"<artifactId>{name}</artifactId><version>{versions[name]}</version>" for name in PLUGINS]
+def plugin_versions() -> dict[str, str]:
+    """Those that the library is built with, since they have already been downloaded."""
+    managed = ElementTree.parse(ROOT / "pom.xml").iterfind("{*}build/{*}pluginManagement/{*}plugins/{*}plugin")
+    versions = {plugin.findtext("{*}artifactId"): plugin.findtext("{*}version", "") for plugin in managed}
+    return {name: versions[name] for name in PLUGINS}
 
 
 def with_plugins(pom: str) -> str:
-    """Adds those that a POM doesn't name. Maven 3.8's default versions know neither `maven.compiler.release` nor JUnit 5."""
-    missing = [pin for name, pin in zip(PLUGINS, plugins(), strict=True) if name not in pom]
-    return pom.replace("<plugins>", "<plugins>" + "".join(f"\n      <plugin>{pin}</plugin>" for pin in missing), 1)
+    """Pins the plugins that a POM doesn't mention, unless the learner has rearranged its build section.
+
+    Maven 3.8's default versions know neither `maven.compiler.release` nor JUnit 5.
+    """
+    pins = "".join(f"\n      <plugin><artifactId>{name}</artifactId><version>{version}</version></plugin>"
+                   for name, version in plugin_versions().items() if name not in pom)
+    return re.sub(r"<build>\s*<plugins>", lambda start: start[0] + pins, pom, count=1)
 
 
 def pom_marks(name: str) -> dict[str, str]:
@@ -124,7 +128,7 @@ def fill(template: str, marks: dict[str, str]) -> str:
 
 
 def write(name: str, cells: list[Cell]) -> tuple[Path, str]:
-    """The project's folder, and what became of the answer. No file that exists is written again, but for the versions in its POM."""
+    """The project's folder, and what became of the answer. Of the files that exist, only the POM is brought up to date."""
     folder = ANSWERS / name
     answer = next(found[2] for cell in cells if (found := GRADED.fullmatch(cell["source"])))
     marks = pom_marks(name) | {"@CLASS@": answer}
@@ -146,7 +150,7 @@ def write(name: str, cells: list[Cell]) -> tuple[Path, str]:
 
 def fetch_test_runner() -> None:
     """Maven fetches what runs tests when it first does: now, while there is a network, and not on the train."""
-    if any((artifact.repository() / TEST_RUNNER).glob("*/*.jar")):
+    if any((artifact.repository() / TEST_RUNNER / plugin_versions()["maven-surefire-plugin"]).glob("*.jar")):
         return
     trial = STATE / "trial"
     write_atomically(trial / "pom.xml", with_plugins(fill("pom.xml", pom_marks("trial"))))

@@ -164,8 +164,8 @@ class Maven(InAFolder):
     def test_the_manuals_pom_names_the_plugins_and_the_library_that_set_up_provides(self) -> None:
         for example in ("own-protocol", "hosted-library"):
             manual = (ROOT / "examples" / example / "pom.xml").read_text(encoding="utf-8")
-            for plugin in answer.plugins():
-                self.assertIn(plugin, manual)
+            for name, version in answer.plugin_versions().items():
+                self.assertIn(f"<artifactId>{name}</artifactId><version>{version}<", manual)
             self.assertIn(f"<distsys.version>{artifact.version()}<", manual)
 
 

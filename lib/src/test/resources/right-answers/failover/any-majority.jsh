@@ -1,4 +1,5 @@
 // Fences all three servers and takes any two replies. If a failover stalls for a second, it starts over in a new epoch.
+// With very slow replies it can then need more than the second that the text allows, but less than the fault search does.
 import distsys.algo.failover.Controller;
 
 class AnyMajority extends Controller {

@@ -52,7 +52,7 @@ final class FailoverUnsafeMutantsTest extends UnsafeMutants {
 
     /** Replies may be very late. If each takes longer than an attempt lasts, no failover ever ends. */
     @Tag("slow")
-    @Test void aFailoverMustNotStartOverWithinASecond() throws IOException {
+    @Test void aFailoverMustWaitForSlowReplies() throws IOException {
         assertFails("again", rightAnswer("any-majority").replace("looks > 20", "looks > 14"));
     }
 
