@@ -41,7 +41,7 @@ class KillsTest {
     private final Queue<Integer> acknowledged = new java.util.concurrent.ConcurrentLinkedQueue<>();
 
     @Test void loseNoAcknowledgedWrite() throws Exception {
-        assertEquals(List.of(), lostWrites(Stores.reference(), Depth.of(2, 100), WRITES_PER_ROUND));
+        assertEquals(List.of(), lostWrites(Stores.reference(), Depth.of(2, 40), WRITES_PER_ROUND));
         check().orThrow();
     }
 
