@@ -93,7 +93,10 @@ public final class RaftBench {
                 new Row("raft", workload, "messages-per-commit", Main.round(perCommit), "", 1));
     }
 
-    /** One server's world. Timers never fire: the benchmark says when something happens. */
+    /**
+     * One server's world. Timers never fire: the benchmark says when something happens. With a {@code ManualNode} and its simulated
+     * disk, the same work takes at least five times as long, which would hide the cost of the protocol.
+     */
     private final class Seat implements Context, Disk {
         private final NodeId id;
         private final Map<String, Object> disk = new HashMap<>();
