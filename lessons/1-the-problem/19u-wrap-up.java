@@ -21,7 +21,7 @@ lesson("19u-wrap-up", "0.1")
 // |---|---|
 // | **Time** | @reading · exercises 30–35 min · optional: the puzzle, other questions, and the reading (60 min) |
 // | **Needs** | [00](../0-start-here/00-start-here.ipynb): lost updates · [13](13-rpc-and-threads.ipynb): retries · [14](14-failure-modes.ipynb): timeouts and quorums · [19b](19b-overload.ipynb): overload · [15](15-time-and-clocks.ipynb): clocks |
-// | **Goals** | match a remedy to a fault; build a run that breaks a duplicate filter; work out a timeout, a clock's error and an event's stamps by hand |
+// | **Goals** | match a remedy to a fault; build a run that breaks a duplicate filter; work out a timeout and an event's stamps by hand |
 // | **Assumptions** | *network:* loses, delays and duplicates messages · *nodes:* crash, but never lie · *clocks:* drift |
 //
 // ## 1 · Side by side

@@ -218,7 +218,8 @@ distsys.problems.Problems.named("variants-2", 24)
 
 // %% [markdown]
 // **Optional:** in [lesson 20](20-google-file-system.ipynb), an old version number gives a stale replica away. But if a replica doesn't
-// confirm the new number, the master cannot know which one it has. So the master below raises the number once more. Is that needed?
+// confirm the new number, the master cannot know which one it has. So a master should raise the number once more. The one below
+// doesn't. Does that matter?
 
 // %% tags=["recorded"]
 // Level: The silent server

@@ -128,7 +128,7 @@ class OrderedAccount extends Account {
 
 // %%
 var sequenced = withSequencer(OrderedAccount::new, Sequencer::new,
-        ms(16)).run();                                 // the delay of slot 1 to B
+        ms(16)).run();                           // the extra delay of slot 1 to B
 accountChart(sequenced).rows("A", "sequencer", "B")
 
 // %% [markdown]
