@@ -3,8 +3,8 @@
 //     COURSE_SITE=target/site node tools/browser/exercise-pace.mjs
 //
 // It times seven edits of stage 2, up to the painted verdict. The manual has JupyterLab's median
-// for lab 46. On the same machine a tab took 1,202 ms, and lesson 41 took 485 ms in JupyterLab and
-// 549 ms in a tab.
+// for lab 46. On the same machine a tab took 207 ms, and lesson 41 took 171 ms in JupyterLab and
+// 175 ms in a tab.
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';
