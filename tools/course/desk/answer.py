@@ -100,7 +100,7 @@ def own(name: str, stub: str, lesson: str) -> str:
 
 
 def plugin_versions() -> dict[str, str]:
-    """Those that the library is built with, since they have already been downloaded."""
+    """The versions that the library is built with, since they have already been downloaded."""
     managed = ElementTree.parse(ROOT / "pom.xml").iterfind("{*}build/{*}pluginManagement/{*}plugins/{*}plugin")
     versions = {plugin.findtext("{*}artifactId"): plugin.findtext("{*}version", "") for plugin in managed}
     return {name: versions[name] for name in PLUGINS}

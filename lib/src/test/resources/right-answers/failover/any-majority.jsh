@@ -1,5 +1,5 @@
 // Fences all three servers and takes any two replies. If a failover stalls for a second, it starts over in a new epoch.
-// With very slow replies it can then need more than the second that the text allows, but less than the fault search does.
+// With very slow replies it can then take longer than the lesson's one second, but stays within the fault search's three.
 import distsys.algo.failover.Controller;
 
 class AnyMajority extends Controller {
