@@ -713,7 +713,7 @@ complete.verdict(view -> cards(view))
 //
 // 1. A follower reports to the new leader and then still acknowledges the old one, so a commit is missing from its report.
 // 2. The new leader keeps its own history, which may lack a committed transaction.
-// 3. The new leader hears no other server, so nothing overlaps with the quorum that committed.
+// 3. The new leader hears from no other server, so nothing overlaps with the quorum that committed.
 // 4. A leader delivers what only it has stored, and the next leader need not find that.
 // </details>
 //
