@@ -23,7 +23,7 @@ class FromThePaperTest {
     private final Progress progress = Progress.nowhere();
 
     @Test void aFailureHasTheSamePointsButNoStagesHintsOrRules() throws IOException {
-        Attempt guided = check("", true), own = check("@FromThePaper", true);
+        Attempt guided = answer("", true).grade(), own = answer("@FromThePaper", true).grade();
         assertEquals(guided.report().points(), own.report().points());
         assertTrue(HELP.matcher(guided.published().text()).find());
         assertTrue(HELP.matcher(guided.run(guided.shown()).story()).find());
@@ -34,14 +34,14 @@ class FromThePaperTest {
     }
 
     @Test void aClassThatPassesIsSavedForLaterLabs() throws IOException {
-        assertTrue(check("@FromThePaper", false).isSolved());
+        assertTrue(answer("@FromThePaper", false).check(0).isSolved(), "it skips the stages");
         assertEquals("its source", EarlierAnswer.source(progress, PART_A));
     }
 
-    private Attempt check(String mark, boolean votesTwice) throws IOException {
+    private Answer answer(String mark, boolean votesTwice) throws IOException {
         var raft = new AnswerSource("import distsys.algo.replica.*;\n" + mark + "\n"
                 + Files.readString(Path.of("../solutions", PART_A, "feedback/answer.java")));
         if (votesTwice) raft = raft.replace("votedFor == null || votedFor.equals(from)", "true");
-        return Answer.of(Exercises.named(PART_A), raft.load(), "its source", progress).grade();
+        return Answer.of(Exercises.named(PART_A), raft.load(), "its source", progress);
     }
 }

@@ -32,7 +32,7 @@ final class Answer {
     final String source;
     private final Supplier<Class<?>> loading;
     private Class<?> type;
-    private boolean isFromThePaper;
+    private boolean isFromThePaper, isFile;
 
     /** @param loading may throw a {@link LearnersFault} that says why there is no class */
     Answer(Exercise exercise, Supplier<Class<?>> loading, String source, Progress progress) {
@@ -49,13 +49,16 @@ final class Answer {
 
     static Answer of(Exercise exercise, Class<?> type, String source, Progress progress) {
         var answer = new Answer(exercise, () -> type, source, progress);
-        return answer.fromThePaper(type != null && type.isAnnotationPresent(FromThePaper.class));
+        answer.isFromThePaper = type != null && type.isAnnotationPresent(FromThePaper.class);
+        return answer;
     }
 
-    /** Whether the learner has asked to do without stages and hints. */
-    Answer fromThePaper(boolean isAsked) {
-        isFromThePaper = isAsked;
-        return this;
+    /** The mark is given, because the class may not compile. */
+    static Answer inFile(Exercise exercise, Supplier<Class<?>> loading, String source, boolean isFromThePaper, Progress progress) {
+        var answer = new Answer(exercise, loading, source, progress);
+        answer.isFromThePaper = isFromThePaper;
+        answer.isFile = true;
+        return answer;
     }
 
     Class<?> type() {
@@ -69,6 +72,10 @@ final class Answer {
 
     boolean isFromThePaper() {
         return isFromThePaper;
+    }
+
+    boolean isFile() {
+        return isFile;
     }
 
     int lastStage() {

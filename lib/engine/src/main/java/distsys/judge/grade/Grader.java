@@ -40,10 +40,11 @@ public final class Grader {
     /**
      * The same for a class that is still to be made from its source; why it cannot be made is in the report.
      *
-     * @param isFromThePaper whether that source has the mark {@link distsys.model.FromThePaper}
+     * @param source         as one cell, which is saved for later labs if it passes; empty to keep what is saved
+     * @param isFromThePaper whether the class has the mark {@link distsys.model.FromThePaper}
      */
-    public static Report visible(Exercise exercise, Supplier<Class<?>> answer, boolean isFromThePaper) {
-        return new Answer(exercise, answer, "", Progress.here()).fromThePaper(isFromThePaper).grade().published();
+    public static Report visible(Exercise exercise, Supplier<Class<?>> answer, String source, boolean isFromThePaper) {
+        return Answer.inFile(exercise, answer, source, isFromThePaper, Progress.here()).grade().published();
     }
 
     /** The check that counts. */

@@ -88,9 +88,8 @@ final class ReportText {
         return out.toString().stripTrailing();
     }
 
-    /** Only an answer in a cell has a source. */
     private static String request(Attempt attempt, String help) {
-        return attempt.answer().source.isEmpty() ? ", run " + CourseCommand.of("grade") + " FILE --" + help + "."
+        return attempt.answer().isFile() ? ", run " + CourseCommand.of("grade") + " FILE --" + help + "."
                 : ", run grade(…)." + help + "().";
     }
 
@@ -109,7 +108,8 @@ final class ReportText {
     }
 
     static String runs(Finding f) {
-        return f.runs() == 0 ? "not run" : f.failed() == 0 ? f.runs() + " runs" : f.failed() + " of " + f.runs() + " runs";
+        return f.runs() == 0 ? "not run" : f.failed() == 0 || f.isIdle() ? f.runs() + " runs"
+                : "fails in " + f.failed() + " of " + f.runs() + " runs";
     }
 
     static String shortest(Finding f) {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -78,13 +79,19 @@ public final class CheckFile {
     static Report check(Work work, Exercise exercise, String name) {
         // A file gets the imports of the exercise that it answers, which it may not have said itself.
         var answering = new Work(work.cells(), Map.of(exercise.id(), name), "", work.files());
-        boolean isFromThePaper = work.cells().stream().map(CellSources::code).anyMatch(FROM_THE_PAPER.asPredicate());
+        String outer = name.split("\\.")[0];
+        List<Replay.Piece> pieces = Definitions.pieces(work.cells()), members = Replay.members(pieces, outer);
+        boolean isFromThePaper = members.stream().filter(piece -> piece.declares().contains(outer))
+                .anyMatch(piece -> FROM_THE_PAPER.matcher(CellSources.code(piece.source())).find());
+        // A notebook's own check saves its whole cell, which may have variables too.
+        String source = !work.files() ? "" : Stream.concat(pieces.stream().filter(Replay.Piece::imports), members.stream())
+                .map(piece -> piece.source().strip()).distinct().collect(Collectors.joining("\n"));
         return Grader.visible(exercise, () -> {
             if (!work.problem().isEmpty()) throw LearnersFault.unusable(work.problem());
             try (var _ = Steps.scope(Steps.HANDLER_BUDGET)) {
                 return Definitions.of(answering).named(name);
             }
-        }, isFromThePaper);
+        }, source, isFromThePaper);
     }
 
     /** A class of a project may need the others of it; a file that lies anywhere stands for itself. */
