@@ -154,7 +154,7 @@ final class Claims {
             Answer told = run.acknowledged().get(c.index());
             boolean isLost = told != null && told.heard() != null && told.heard().seq() < c.at().seq()
                     && text(told).equals(before.command());
-            String detail = "%s committed %s at %d%s. At %s %s committed %s there.".formatted(before.who(), before.quoted(),
+            String detail = "%s committed %s at index %d%s. At %s %s committed %s there.".formatted(before.who(), before.quoted(),
                     c.index(), isLost ? ", and the client heard so at " + at(told.heard()) : ", at " + at(before.at()), at(c.at()),
                     c.who(), c.quoted());
             String headline = isLost ? "An acknowledged note is lost." : "Two servers disagree.";

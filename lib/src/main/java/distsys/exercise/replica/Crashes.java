@@ -14,7 +14,7 @@ import java.util.function.Function;
 /** Runs in which servers crash right after they have promised something, and come back with their disk. */
 final class Crashes {
 
-    /** The runs of part C that have notes, each by itself. */
+    /** The runs of part C that have notes, separately. */
     static final List<Function<Trial<Node<?>>, Seen>> PLAYS = List.of(
             trial -> LogExercise.once(trial, "all", Crashes::everybody),
             trial -> LogExercise.once(trial, "followers", Crashes::followers),
@@ -202,9 +202,9 @@ final class Crashes {
             String text = play.pass(150).ask(old);
             if (Claims.notEndless(play.pass(100).seen()).isRefused(text)) return;
         }
-        String detail = ("At %s n%d answered n%d, which leads a later term than n%d did. Then it restarted, and could reach only n%d. 2 s "
-                + "later n%d has not learnt of that term from it, and still does not tell the client that it no longer leads.")
-                .formatted(Claims.at(answer), follower, next, old, old, old);
+        String detail = ("%2$s has replaced %3$s as the leader, and at %4$s %1$s answered %2$s in the new term. Then %1$s restarted, and "
+                + "could reach only %3$s. A restarted server must know its latest term, so %1$s should have told %3$s. But after 2 s, "
+                + "%3$s still keeps the client waiting.").formatted("n" + follower, "n" + next, "n" + old, Claims.at(answer));
         Violation untold = Claims.missing("old-leader-not-told", "An old leader is not told of a later term.", detail, play, back,
                 "n" + old + " turned no client away");
         throw new Stories(play.seen()).oldLeader(untold, old, back).because(answer, "");

@@ -281,6 +281,8 @@ public final class ElectionExercise implements LabPart {
         if (each <= BUDGET) return;
         String detail = "In the last second before %s nothing went wrong, and the servers sent %d messages, %d per follower."
                 .formatted(Claims.at(run.trace().events().getLast()), sent.size(), each);
+        long elections = run.leaders().stream().filter(led -> led.at().seq() >= sent.getFirst().seq()).count();
+        if (elections > 0) detail += " They also elected a new leader " + (elections == 1 ? "once." : elections + " times.");
         throw new Stories(run).chain(Claims.shown("too-many-messages", "Too many messages.", detail, run, sent.getFirst()), sent.getFirst())
                 .because(sent.getFirst(), "In the next second, the servers sent " + sent.size() + " messages.")
                 .expected("at most " + BUDGET, each);

@@ -32,7 +32,8 @@ final class Lines {
     private static final Duration DELAYED = Duration.ofMillis(60);
     /** What a long run can be told without, the least important first. */
     private static final List<String> LESS = List.of("n\\d+ committed .*", "the client hears .*", "all links work again");
-    private static final String ONE_CUT_OFF = "cut: n\\d+ / [^;]*";
+    private static final String ONE_CUT_OFF = "cut: n\\d+ (?:/|cannot talk to) [^;]*";
+    private static final Pattern REQUEST = Pattern.compile("(the client asks \\w+ to note ).*");
     private static final Pattern COMMITTED = Pattern.compile("(\\w+ committed )(\\d+)(?:–\\d+)?: (.*)");
 
     /** One line; {@code isMarked}: it says what is wrong, and stands for itself. */
@@ -76,10 +77,25 @@ final class Lines {
             if (both != null || isSuperseded) lines.removeLast();
             lines.add(both != null ? both : line);
         }
+        if (lines.size() > MOST) joinRequests(lines);
         boolean isLong = lines.size() > MOST;
         for (String less : LESS) drop(lines, less);
         drop(lines, ".*");
         return (isLong ? "       …\n" : "") + String.join("\n", lines.stream().map(Line::toString).toList());
+    }
+
+    /** Several requests in a row to one server get one line, so that they don't crowd out the elections and faults. */
+    private static void joinRequests(List<Line> lines) {
+        for (int i = 0; i < lines.size(); i++) {
+            Line first = lines.get(i);
+            Matcher request = REQUEST.matcher(first.what);
+            if (first.isMarked || !request.matches()) continue;
+            int more = 0;
+            for (; i + 1 < lines.size() && !lines.get(i + 1).isMarked && lines.get(i + 1).what.startsWith(request.group(1)); more++) {
+                lines.remove(i + 1);
+            }
+            if (more > 0) lines.set(i, new Line(first.time, first.what + ", and then " + more + " more", false));
+        }
     }
 
     /** Takes out the first lines that say such a thing, as long as there are too many. */
@@ -116,7 +132,7 @@ final class Lines {
         boolean isSplit = cuts.stream().allMatch(cut -> !cut.oneWay() && cut.from().size() + cut.to().size() == run.size());
         if (!isSplit) {
             return "cut: " + String.join("; ", cuts.stream().map(cut -> names(run, cut.from())
-                    + (cut.oneWay() ? " does not reach " : " / ") + names(run, cut.to())).toList());
+                    + (cut.oneWay() ? " does not reach " : " cannot talk to ") + names(run, cut.to())).toList());
         }
         List<Integer> rest = new ArrayList<>(IntStream.range(0, run.size()).boxed().toList());
         cuts.forEach(cut -> rest.removeAll(cut.from()));
@@ -132,7 +148,8 @@ final class Lines {
     private static String heardByClient(Seen run, Event e) {
         return switch (run.told(e)) {
             case NotLeader _ -> "";
-            case Noted(int number, int index) -> "the client hears from " + e.from() + " that “" + Play.text(number) + "” is at " + index;
+            case Noted(int number, int index) -> "the client hears from " + e.from() + " that “" + Play.text(number)
+                    + "” is at index " + index;
             case null, default -> "the client hears from " + e.from() + ": " + shortened(e);
         };
     }

@@ -13,7 +13,7 @@ import java.util.function.Function;
 /** Runs in which logs part: who leads is cut off or crashes just when it matters. */
 final class Logs {
 
-    /** The runs of part B, each by itself. */
+    /** The runs of part B, separately. */
     static final List<Function<Trial<Node<?>>, Seen>> PLAYS = List.of(
             trial -> LogExercise.once(trial, "parted", Logs::parted),
             trial -> LogExercise.once(trial, "behind", Logs::behind),

@@ -184,7 +184,7 @@ public final class PersistenceExercise implements LabPart, Interviewed {
                     + "14).",
             "In `onAppendEntries`, save only if the message has entries. Do not save for every message or timer, and make sure that "
                     + "acknowledged entries are not sent again."})
-    @DisplayName("When nothing new is asked for, nobody writes to the disk")
+    @DisplayName("While nothing new is asked for, each server syncs at most twice per second")
     void few(Trials<Node<?>> trials) {
         trials.ifNever("did one of your servers commit anything").each(trial -> {
             Seen run = LogExercise.once(trial, "quiet", Logs::quiet);
