@@ -49,13 +49,15 @@ def private_folder(verb: str, name: str) -> Path:
 def generated(verb: str, main_class: str, *arguments: str) -> Any:
     """The JSON that one of the library's programs prints. Its messages go to the terminal."""
     setup.library_only()
-    done = subprocess.run([jdk.find().java, jdk.SHORT_LIVED, "-Dstdout.encoding=UTF-8", "-cp",
-                           library.JAR, main_class, *arguments],
+    # Some locales would format numbers with other digits, even inside an SVG.
+    done = subprocess.run([jdk.find().java, jdk.SHORT_LIVED, "-Dstdout.encoding=UTF-8",
+                           "-Duser.language=en", "-Duser.country=US", "-cp", library.JAR,
+                           main_class, *arguments],
                           stdout=subprocess.PIPE, encoding="utf-8", env=without_java_options())
     if done.returncode == WRONG_USE:
         raise SystemExit(WRONG_USE)  # it has said why
     if done.returncode:
-        raise Failure(f"{verb}: the problems could not be generated; the reason is above.")
+        raise Failure(f"{verb}: the papers could not be generated; the reason is above.")
     return json.loads(done.stdout)
 
 
@@ -70,7 +72,7 @@ def free_stem(folder: Path, stem: str, texts: dict[str, str]) -> str:
 
 
 def write(folder: Path, stem: str, papers: dict[str, str], keys: dict[str, str], seed: int) -> None:
-    """Both have their texts under the endings of their files' names."""
+    """`papers` and `keys` map the ending of a file's name to its text."""
     folder.mkdir(parents=True, exist_ok=True)
     texts = keys | papers  # no paper is ever there without its key
     stem = free_stem(folder, stem, texts)

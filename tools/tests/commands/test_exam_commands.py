@@ -3,6 +3,7 @@
 
 import re
 import shutil
+from urllib.parse import quote
 
 from course.base.failure import Failure
 from course.base.paths import EXERCISES, HANDOUT_LIST, ROOT, SOLUTIONS
@@ -21,8 +22,9 @@ class Printing(CommandTest):
             self.assertIn(secret, self.read(key))
             self.assertNotIn(secret, self.read(paper))
         self.assertNotIn("<script", self.read(paper) + self.read(key))
-        for version in re.findall(r"Version \w+", self.read(paper)):
-            self.assertIn(version, self.read(key))
+        versions = re.findall(r"Version \w+", self.read(paper))
+        self.assertTrue(versions)
+        self.assertEqual(versions, re.findall(r"Version \w+(?= &emsp;)", self.read(key)))
         refuse_solutions(self.folder / paper)
         with self.assertRaisesRegex(Failure, "would go to students"):
             refuse_solutions(self.folder / key)
@@ -59,7 +61,7 @@ class Printing(CommandTest):
         self.assert_only_the_key_tells(paper, "exams/lab-41-key.html", "83920419", "★")
         self.assertEqual([self.read(paper).count(f"in {whose} code") for whose in ("your", "our")],
                          [3, 6])
-        self.assertNotRegex(self.read(paper), "<i>|// |☐")
+        self.assertNotRegex(self.read(paper), "<i>|// ")
         # Both participants run the changed line, but it matters only at the one that aborts.
         key = self.read("exams/lab-41-key.html")
         unsaved = [run for run in key.split("<section>") if "It leaves disk[&quot;prepared" in run]
@@ -79,6 +81,7 @@ class Printing(CommandTest):
         self.assertEqual(self.course("interview", "class", "--seed", "1").stderr, "[1/1] ann\n")
         runs = self.read("exams/lab-46-key.html").split("<section>")[1:]
         self.assertEqual([run.count("<b>★") for run in runs], [1, 1, 1])
+        self.assertEqual([quote("★") in run.split("<img")[1] for run in runs], [True] * 3)
         self.assertIn("Two leaders in one term", runs[0])
         self.assertIn("was committed as", runs[1])
         self.assertIn("restarted", runs[2])

@@ -21,7 +21,7 @@ public record InterviewPapers(String lab, Interviewed.Plan<?> plan, List<Student
 
     private static final int POINTS = 4;
     private static final String RUBRIC = """
-            <p>Each question is worth 4 points. Our run is only one right answer: another may need
+            <p>Each question is worth %d points. Our run is only one right answer: another may need
             other faults, or break another guarantee, so follow the student's run through the
             printed code. Naming a guarantee without a run earns nothing, and a run that cannot
             happen earns only the last point.</p>
@@ -34,7 +34,7 @@ public record InterviewPapers(String lab, Interviewed.Plan<?> plan, List<Student
             <p>In our runs, a ★ marks the last step at which the original code would have prevented
             that failure. Routine steps are left out, and the small print says what a step changed.
             A numbered rule is one of the lesson's.</p>
-            """;
+            """.formatted(POINTS);
     private static final String CSS = """
             article + article, .listing { break-before: page; }
             table { width: 100%; margin: 4px 0; border-collapse: collapse; table-layout: fixed; }
@@ -68,7 +68,7 @@ public record InterviewPapers(String lab, Interviewed.Plan<?> plan, List<Student
      * One paper.
      *
      * @param reference the questions that the student's own answer did not yield
-     * @param why       it did not, as a clause; empty if it yielded all
+     * @param why       the reason, as a clause; empty if it yielded all
      */
     public record Student(String name, Source own, Source reference, String why) {
 

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 /** The last required part of a lab whose answers can be the subject of an interview. */
 public interface Interviewed extends Exercise {
 
-    /** What must be said by hand about this lab. */
+    /** The settings of this lab's interview. */
     Plan<?> interviewPlan();
 
     /**

@@ -136,7 +136,7 @@ public final class QuestionFinder<T> {
                         && (!mayRepeat || one.method().equals(edit.method())));
         if (isRepeat) repeats.add(edit);
         boolean isOwn = !isRepeat && plan.topics().stream().takeWhile(other -> other != topic)
-                .allMatch(earlier -> passes(changed, earlier));
+                .allMatch(before -> passes(changed, before));
         if (!isOwn || !worksWithoutFaults(changed, MANY_RUNS)) return Optional.empty();
         return harm.account(plan.isMilestone()).map(account -> new Asked(edit,
                 new InterviewQuestion(topic.title(), edit.method(),

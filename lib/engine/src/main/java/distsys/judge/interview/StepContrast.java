@@ -7,6 +7,7 @@ import distsys.trace.Kind;
 import distsys.trace.Trace;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
 /** What the original code does differently in one step of two runs that are equal up to it. */
 final class StepContrast {
 
-    private static final int MOST_FIELDS = 4, LONGEST_VALUE = 160, CONTEXT = 12;
+    private static final int MOST_FIELDS = 4, LONGEST_VALUE = 160, CONTEXT = 12, END = 30;
 
     private StepContrast() {}
 
@@ -31,12 +32,12 @@ final class StepContrast {
         List<Event> right = effects(step, original), wrong = effects(step, changed);
         boolean isCutShort = right.getLast().kind() == Kind.CRASH;
         // The original only seems not to send, since it has crashed between its sync and its send.
-        if (isCutShort && syncs(right) && all(Kind.SEND, right).isEmpty() && !syncsFirst(wrong)
-                && !all(Kind.SEND, wrong).isEmpty()) {
+        if (isCutShort && syncs(right) && sent(right).isEmpty() && !syncsFirst(wrong)
+                && !sent(wrong).isEmpty()) {
             return "It saves its state, and syncs, before it sends.";
         }
         var sentences = new ArrayList<String>();
-        output("send", all(Kind.SEND, right), all(Kind.SEND, wrong)).ifPresent(sentences::add);
+        output("send", sent(right), sent(wrong)).ifPresent(sentences::add);
         if (syncs(right) && !syncs(wrong)) {
             sentences.add("It saves its state, and syncs.");
         } else if (syncsFirst(right) && !syncsFirst(wrong)) {
@@ -52,11 +53,12 @@ final class StepContrast {
         // The student's own field says it better than its copy on the disk, or one of ours.
         List<String> own = fields.stream()
                 .filter(name -> !name.startsWith("disk") && !inherited.contains(name)).toList();
-        output("log", all(Kind.LOG, right), all(Kind.LOG, wrong)).ifPresent(sentences::add);
-        (own.isEmpty() && sentences.isEmpty() ? fields : own).stream()
+        output("log", logged(right), logged(wrong)).ifPresent(sentences::add);
+        List<String> left = (own.isEmpty() && sentences.isEmpty() ? fields : own).stream()
                 .flatMap(field -> differences(field, Value.of(after.get(field)),
                         Value.of(instead.getOrDefault(field, "unset"))))
-                .limit(MOST_FIELDS).forEach(sentences::add);
+                .limit(MOST_FIELDS).toList();
+        if (!left.isEmpty()) sentences.add("It leaves " + String.join("; ", left) + ".");
         return String.join(" ", sentences);
     }
 
@@ -79,8 +81,7 @@ final class StepContrast {
         List<String> keys = keys(right);
         if (keys.isEmpty() || !keys.equals(keys(wrong)) || !right.name().equals(wrong.name())
                 || keys.contains("") && !(right.isList() && right.text().endsWith("]"))) {
-            return Stream.of(
-                    "It leaves " + name + " = " + contrast(right.text(), wrong.text()) + ".");
+            return Stream.of(name + " = " + contrast(right.text(), wrong.text()));
         }
         return IntStream.range(0, keys.size()).boxed().flatMap(at -> {
             String key = keys.get(at).isEmpty() ? at.toString() : keys.get(at);
@@ -110,10 +111,18 @@ final class StepContrast {
                 .filter(e -> step.node().equals(e.node())).toList();
     }
 
-    private static List<String> all(Kind kind, List<Event> effects) {
-        return effects.stream().filter(e -> e.kind() == kind)
-                .map(e -> kind == Kind.LOG ? "“" + Words.said(e.payload()) + "”" : e.payload())
-                .distinct().toList();
+    /** Each message once, with all its receivers. */
+    private static List<String> sent(List<Event> effects) {
+        var receivers = new LinkedHashMap<String, Set<String>>();
+        effects.stream().filter(e -> e.kind() == Kind.SEND).forEach(e ->
+                receivers.computeIfAbsent(e.payload(), _ -> new TreeSet<>()).add(e.to().name()));
+        return receivers.entrySet().stream()
+                .map(one -> one.getKey() + " to " + String.join(" and ", one.getValue())).toList();
+    }
+
+    private static List<String> logged(List<Event> effects) {
+        return effects.stream().filter(e -> e.kind() == Kind.LOG)
+                .map(e -> "“" + Words.said(e.payload()) + "”").distinct().toList();
     }
 
     private static boolean syncs(List<Event> effects) {
@@ -125,7 +134,10 @@ final class StepContrast {
                 && !syncs(effects.stream().dropWhile(e -> e.kind() != Kind.SEND).toList());
     }
 
+    /** The end stays, since it names a message's receiver. */
     private static String brief(String value) {
-        return value.length() <= LONGEST_VALUE ? value : value.substring(0, LONGEST_VALUE) + "…";
+        return value.length() <= LONGEST_VALUE ? value
+                : value.substring(0, LONGEST_VALUE - END) + "…"
+                        + value.substring(value.length() - END);
     }
 }

@@ -6,6 +6,8 @@ import distsys.run.Imports;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** An answer and what it uses from the other cells or files, as one unit without comments. */
@@ -15,12 +17,17 @@ final class BareAnswer {
     private static final String PACKAGE = "REPL.interview";
     /** Holds the methods and variables that a notebook declares outside of any class. */
     private static final String HELPERS_BEGIN = "class Cells$ {\n", HELPERS_END = "}";
+    /** A declaration's annotations and modifiers. */
+    private static final Pattern PREFIX = Pattern.compile("^(?:@[\\w.]+(?:\\([^()]*\\))?\\s*"
+            + "|(?:public|protected|private|static|final|abstract|sealed|non-sealed)\\s+)++");
     /** JShell ignores these at the top level, where a file does not allow them. */
-    private static final String MODIFIERS = "^(?:(?:static|private|protected)\\s+)+";
+    private static final String IGNORED = "\\b(?:static|private|protected)\\s+";
+    /** A field cannot be a {@code var}. */
+    private static final Pattern VAR = Pattern.compile("^(?:final\\s+)?var\\s+(\\w+)");
 
     private BareAnswer() {}
 
-    /** @throws IllegalArgumentException with a clause, if there is no such class */
+    /** @throws IllegalArgumentException with a clause, if no usable class has this name */
     static AnswerCode of(List<String> cells, String className, Exercise exercise) {
         String outer = className.split("\\.")[0];
         List<Replay.Piece> pieces =
@@ -40,6 +47,11 @@ final class BareAnswer {
             if (piece.imports()) imports.add(piece.source().strip().replaceAll("\\s+", " "));
             boolean isHelper = !piece.mentions().isType() && !piece.declares().isEmpty();
             if (isHelper && parts.get(at) == Replay.Part.WHOLE) {
+                Matcher untyped = VAR.matcher(declared(piece));
+                if (untyped.find()) {
+                    throw new IllegalArgumentException("we cannot tell the type of its variable "
+                            + untyped.group(1) + "; replace var with the type");
+                }
                 helpers.put(declared(piece).split("[{=]")[0].strip(), "static " + declared(piece));
             }
         }
@@ -57,7 +69,8 @@ final class BareAnswer {
     }
 
     private static String declared(Replay.Piece piece) {
-        return piece.source().strip().replaceFirst(MODIFIERS, "");
+        return PREFIX.matcher(piece.source().strip()).replaceFirst(
+                prefix -> Matcher.quoteReplacement(prefix.group().replaceAll(IGNORED, "")));
     }
 
     /** A line that held only a comment is left out, and so are repeated blank lines. */

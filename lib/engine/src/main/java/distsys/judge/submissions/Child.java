@@ -17,13 +17,6 @@ import distsys.run.world.Blame;
 import distsys.trace.Canon;
 import distsys.trace.Immutable;
 import distsys.trace.records.RecordType;
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.FileDescriptor;
-import java.io.FileInputStream;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -92,13 +85,10 @@ public final class Child {
 
     /** Serves until the grader closes the line. */
     public static void main(String[] args) throws IOException {
-        var out = new DataOutputStream(new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), 1 << 14));
-        var in = new DataInputStream(new BufferedInputStream(new FileInputStream(FileDescriptor.in), 1 << 14));
         // What a submission prints is nobody's business here: a number on stdout is no mark.
         Silence silence = Silence.install();
-        System.setIn(java.io.InputStream.nullInputStream());
         try {
-            new Child(Wire.ofLearner(in, out)).serve(silence);
+            new Child(Wire.toParent(Wire::ofLearner)).serve(silence);
         } finally {
             Runtime.getRuntime().halt(0);           // whatever threads a submission left running; for the code, see Apart.KILLED
         }

@@ -2,13 +2,7 @@ package distsys.judge.submissions;
 
 import distsys.judge.grade.LearnersFault;
 import distsys.run.CellSources.Origin;
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.FileDescriptor;
-import java.io.FileInputStream;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -116,11 +110,10 @@ final class Compiler {
 
     /** Compiles until the grader closes the line. */
     public static void main(String[] args) throws IOException {
-        var out = new DataOutputStream(new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), 1 << 14));
-        var in = new DataInputStream(new BufferedInputStream(new FileInputStream(FileDescriptor.in), 1 << 14));
         Silence.install();
-        Wire wire = Wire.ofGrader(in, out);
-        out.writeInt(Child.READY);
+        Wire wire = Wire.toParent(Wire::ofGrader);
+        DataInputStream in = wire.in();
+        wire.out().writeInt(Child.READY);
         try {
             for (wire.flush(); ; wire.flush()) {
                 in.mark(1);

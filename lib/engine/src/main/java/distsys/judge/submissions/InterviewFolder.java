@@ -51,7 +51,7 @@ public final class InterviewFolder {
     public static void main(String[] args) throws Exception {
         try {
             Inbox inbox = Inbox.read(Path.of(args[0]),
-                    args[4].isEmpty() ? null : new Layout(0, args[4].equals("assignment")));
+                    args[4].isEmpty() ? null : Layout.named(args[4]));
             var folder = new InterviewFolder(chosen(args[3], inbox), args[2], Path.of(args[1]));
             if (!Apart.hasWalls()) RunSummary.say(Walls.MISSING);
             var all = new InterviewPapers(folder.lab, folder.exercise.interviewPlan(),
@@ -88,15 +88,16 @@ public final class InterviewFolder {
     private static String classIn(Submission submission, Interviewed exercise) {
         Map<String, String> answers = submission.work().answers();
         if (answers.containsKey(exercise.id())) return answers.get(exercise.id());
+        String part = answers.keySet().stream().filter(id -> labOf(id).equals(labOf(exercise.id())))
+                .findFirst().orElse(null);
+        if (part != null) return answers.get(part);
         List<String> fitting = Pattern.compile("\\bclass\\s+([\\p{L}\\w$]+)\\s+extends\\s+(?:"
                         + exercise.type().getPackageName() + "\\.)?"
                         + exercise.type().getSimpleName() + "\\b")
                 .matcher(Work.withoutComments(String.join("\n", submission.work().cells())))
                 .results().map(found -> found.group(1)).toList();
-        return answers.keySet().stream().filter(id -> labOf(id).equals(labOf(exercise.id())))
-                .findFirst().map(answers::get)
-                .orElse(fitting.contains(exercise.answer()) ? exercise.answer()
-                        : answers.isEmpty() && !fitting.isEmpty() ? fitting.getLast() : "");
+        if (fitting.contains(exercise.answer())) return exercise.answer();
+        return answers.isEmpty() && !fitting.isEmpty() ? fitting.getLast() : "";
     }
 
     private List<Student> students(Inbox inbox) throws InterruptedException, ExecutionException {
@@ -131,8 +132,9 @@ public final class InterviewFolder {
             if (count == questions) return new Student(name, reply.source(), Source.NONE, "");
             if (count <= most || count > questions) continue;
             most = count;
-            best = new Reply(reply.source(), "of " + submission.place() + ": "
-                    + Shortened.of(reply.problem(), LONGEST_REASON).replaceFirst("\\.$", ""));
+            String problem = Shortened.of(reply.problem(), LONGEST_REASON).replaceFirst("\\.$", "");
+            best = new Reply(reply.source(), "of a problem with " + submission.place() + ": "
+                    + problem);
         }
         String reference =
                 Files.readString(solutions.resolve(exercise.id()).resolve("feedback/answer.java"));

@@ -11,15 +11,7 @@ import distsys.judge.interview.InterviewPapers.Source;
 import distsys.judge.interview.InterviewQuestion;
 import distsys.judge.interview.Interviewed;
 import distsys.judge.interview.QuestionFinder;
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.FileDescriptor;
-import java.io.FileInputStream;
-import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
 
@@ -84,13 +76,8 @@ final class InterviewProcess {
 
     /** Answers one request. */
     public static void main(String[] args) throws IOException {
-        Wire wire = Wire.ofGrader(
-                new DataInputStream(
-                        new BufferedInputStream(new FileInputStream(FileDescriptor.in))),
-                new DataOutputStream(
-                        new BufferedOutputStream(new FileOutputStream(FileDescriptor.out))));
         Silence.install();
-        System.setIn(InputStream.nullInputStream());
+        Wire wire = Wire.toParent(Wire::ofGrader);
         try {
             wire.out().writeInt(Child.READY);
             wire.flush();
@@ -111,6 +98,8 @@ final class InterviewProcess {
             return new Reply(new Source(listing, found.questions()), found.problem());
         } catch (IllegalArgumentException unusable) {
             return new Reply(Source.NONE, unusable.getMessage());
+        } catch (RuntimeException ours) {       // the answer's own exceptions only fail its runs
+            return new Reply(Source.NONE, "our search for questions failed with " + ours);
         }
     }
 }

@@ -25,6 +25,11 @@ record Layout(int wrappers, boolean assignment, boolean single) {
         this(wrappers, assignment, false);
     }
 
+    /** @param first as the option {@code --layout} gives it: whose folders come first */
+    static Layout named(String first) {
+        return new Layout(0, first.equals("assignment"));
+    }
+
     /** @throws IllegalArgumentException if it cannot be told */
     static Layout of(List<Found> files) {
         List<Found> open = files.stream().filter(f -> f.student().isEmpty()).toList();

@@ -54,7 +54,7 @@ public final class Texts {
             for (int i = 4; i < args.length; i += 2) {
                 if (args[i].equals("--exercise")) asked.add(Exercises.named(args[i + 1]).id());
                 else if (args[i].equals("--borrows")) lender = Path.of(args[i + 1]);
-                else layout = new Layout(0, args[i + 1].equals("assignment"));
+                else layout = Layout.named(args[i + 1]);
             }
             Inbox inbox = Inbox.read(Path.of(args[0]), layout);
             var texts = new Texts(Path.of(args[1]));

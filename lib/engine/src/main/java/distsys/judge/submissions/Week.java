@@ -148,7 +148,7 @@ final class Week {
         return switch (get(Setting.LAYOUT)) {
             case null -> null;
             case "single" -> Layout.SINGLE;
-            case String first -> new Layout(0, first.equals("assignment"));
+            case String first -> Layout.named(first);
         };
     }
 

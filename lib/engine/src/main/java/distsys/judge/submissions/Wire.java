@@ -4,10 +4,16 @@ import distsys.judge.grade.LocalSubject;
 import distsys.model.NodeId;
 import distsys.trace.Canon;
 import distsys.trace.records.RecordType;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.FileDescriptor;
+import java.io.FileInputStream;
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.AbstractList;
@@ -25,6 +31,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 
 /**
  * Values on their way between the grader and a submission. Numbers, strings, durations, collections, node ids and the library's own
@@ -128,6 +135,17 @@ final class Wire {
 
     static Wire ofLearner(DataInputStream in, DataOutputStream out) {
         return new Wire(in, out, true);
+    }
+
+    /**
+     * A child process's end, on its standard streams. Nothing else in it can read the input from now on.
+     *
+     * @param end {@link #ofGrader} or {@link #ofLearner}
+     */
+    static Wire toParent(BiFunction<DataInputStream, DataOutputStream, Wire> end) {
+        System.setIn(InputStream.nullInputStream());
+        return end.apply(new DataInputStream(new BufferedInputStream(new FileInputStream(FileDescriptor.in), 1 << 14)),
+                new DataOutputStream(new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), 1 << 14)));
     }
 
     DataInputStream in() {

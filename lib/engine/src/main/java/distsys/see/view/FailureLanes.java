@@ -12,6 +12,7 @@ import distsys.see.lanes.LaneChart.Arrow;
 import distsys.see.lanes.LaneChart.Fate;
 import distsys.see.lanes.LaneChart.Place;
 import distsys.see.lanes.LaneChart.Remark;
+import distsys.see.lanes.LaneChart.Tear;
 import distsys.see.lanes.LaneChart.Weight;
 import distsys.see.lanes.Troubles;
 import distsys.see.text.Words;
@@ -25,6 +26,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -37,10 +39,12 @@ final class FailureLanes implements StillFigure {
     private static final int MOST_LANES = 7;
     /** With more lanes, a phone has no room for their roles. */
     private static final int MOST_ROLES = 3;
+    private static final int MOST_NAMED_TEARS = 3;
     /** In characters. A longer remark would cover the arrows, and the story has it anyway. */
     private static final int LONGEST_REMARK = 44;
 
     private final FailureStory story;
+    private final Predicate<Step> isStarred;
     private final Playback run;
     private final List<NodeId> nodes;
     private final List<Flight> flights;
@@ -48,8 +52,10 @@ final class FailureLanes implements StillFigure {
     private final List<Step> drawn;
     private final LaneChart chart;
 
-    FailureLanes(FailureStory story) {
+    /** @param isStarred chooses the steps that get a {@link PrintedRun#STAR} */
+    FailureLanes(FailureStory story, Predicate<Step> isStarred) {
         this.story = story;
+        this.isStarred = isStarred;
         run = story.run;
         List<Flight> told = messages();
         List<NodeId> actors = story.steps.stream().map(Step::node).filter(run.first::containsKey)
@@ -72,6 +78,7 @@ final class FailureLanes implements StillFigure {
         var troubles = new Troubles(chart, run.trace, this::at, _ -> 0);
         troubles.addAll();
         chart.moments.clear();
+        nameManyTearsOnce();
         if (nodes.size() <= MOST_ROLES) addRoles();
         flights.forEach(flight -> addArrow(flight, troubles));
         addCallout();
@@ -142,7 +149,15 @@ final class FailureLanes implements StillFigure {
         Place own = place(step, step.node());
         return new Place(own.at(), step.kind() != Kind.CUT ? own.lane() : chart.tears.stream()
                 .filter(tear -> tear.from() == own.at())
-                .mapToInt(LaneChart.Tear::wall).min().orElse(LaneChart.NONE));
+                .mapToInt(Tear::wall).min().orElse(LaneChart.NONE));
+    }
+
+    /** A check may cut and heal links a dozen times, and their labels would hide the messages. */
+    private void nameManyTearsOnce() {
+        List<Tear> named = chart.tears.stream().filter(tear -> !tear.words().isEmpty()).toList();
+        if (named.size() <= MOST_NAMED_TEARS) return;
+        chart.tears.replaceAll(tear -> new Tear(tear.wall(), tear.from(), tear.to(),
+                tear == named.getFirst() ? tear.words() : List.of()));
     }
 
     private void addRoles() {
@@ -212,7 +227,8 @@ final class FailureLanes implements StillFigure {
         NodeId blamed = story.isOverdue || run.violation() == null ? null : run.violation().node();
         Place place = story.culprit != null ? place(story.culprit)
                 : new Place(at(drawn.size() - 0.3), nodes.indexOf(blamed));
-        chart.remarks.add(new Remark(place, Voice.of(true, true), story.callout, Weight.DECISIVE));
+        String words = starred(story.culprit, story.callout);
+        chart.remarks.add(new Remark(place, Voice.of(true, true), words, Weight.DECISIVE));
     }
 
     /** The number of a crash or a restart takes the place of its sign. */
@@ -228,9 +244,14 @@ final class FailureLanes implements StillFigure {
         }
         String remark = entry.remark().replaceFirst("\\.$", "");
         boolean isSaid = chart.remarks.stream().anyMatch(other -> other.words().equals(remark));
-        if (step == story.culprit || isSaid || remark.isEmpty()) return;
-        if (remark.length() > LONGEST_REMARK) return;
-        chart.remarks.add(new Remark(place, Voice.of(false, false), remark, Weight.DECISIVE));
+        String words = starred(step, isSaid || remark.length() > LONGEST_REMARK ? "" : remark);
+        if (step == story.culprit || words.isEmpty()) return;
+        chart.remarks.add(new Remark(place, Voice.of(false, false), words, Weight.DECISIVE));
+    }
+
+    private String starred(Step step, String words) {
+        boolean hasStar = step != null && isStarred.test(step);
+        return hasStar ? (PrintedRun.STAR + " " + words).strip() : words;
     }
 
     @Override public Sheet sheet() {

@@ -9,6 +9,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -22,6 +23,8 @@ import java.util.stream.Stream;
  */
 public record PrintedRun(List<Line> lines, String ending, String svg) {
 
+    /** Before a marked step, in the list and in the drawing. */
+    static final String STAR = "★";
     private static final int LAST_STEPS = 2;
 
     /**
@@ -33,14 +36,14 @@ public record PrintedRun(List<Line> lines, String ending, String svg) {
     public record Line(String time, String sentence, String detail, boolean isMarked) {}
 
     static PrintedRun of(FailureStory story, int wish, LongPredicate isMarked) {
+        Predicate<Step> isStarred = step -> step.event != null && isMarked.test(step.event.seq());
         List<Line> lines = story.entries.stream()
                 .map(entry -> new Line(entry.time(),
                         sentence(entry) + overtaken(entry, story), briefly(entry),
-                        entry.effects().step.event != null
-                                && isMarked.test(entry.effects().step.event.seq())))
+                        isStarred.test(entry.effects().step)))
                 .toList();
         if (lines.isEmpty()) return new PrintedRun(lines, story.ending, "");
-        var lanes = new FailureLanes(story);
+        var lanes = new FailureLanes(story, isStarred);
         var canvas = new SvgCanvas(lanes.sheet()).keepingWidths();
         int height = lanes.draw(canvas, wish, 0);
         return new PrintedRun(lines, story.ending,
@@ -53,7 +56,7 @@ public record PrintedRun(List<Line> lines, String ending, String svg) {
                 + entry.remark()).strip();
     }
 
-    /** A run may depend on a message that stays away. The last steps' have had no time to come. */
+    /** A run may depend on a message that never arrives. The last steps' have had no time to. */
     private static String overtaken(FailureStory.Entry entry, FailureStory story) {
         if (story.entries.indexOf(entry) >= story.entries.size() - LAST_STEPS) return "";
         List<Flight> waiting = entry.effects().step.sent.stream().filter(Flight::matters)
@@ -100,7 +103,7 @@ public record PrintedRun(List<Line> lines, String ending, String svg) {
 
     private static String item(Line line) {
         String sentence = xml(timed(line));
-        return "<li>" + (line.isMarked() ? "<b>★ " + sentence + "</b>" : sentence)
+        return "<li>" + (line.isMarked() ? "<b>" + STAR + " " + sentence + "</b>" : sentence)
                 + (line.detail().isEmpty() ? "" : " <small style=\"color:" + Tokens.MUTED + "\">"
                         + xml(line.detail()) + "</small>")
                 + "</li>";

@@ -219,7 +219,9 @@ public final class View {
     }
 
     private StillFigure diagram() {
-        if (diagram == null) diagram = story() == null || story.steps.isEmpty() ? new Architecture(run()) : new FailureLanes(story);
+        if (diagram == null) {
+            diagram = story() == null || story.steps.isEmpty() ? new Architecture(run()) : new FailureLanes(story, _ -> false);
+        }
         return diagram;
     }
 

@@ -44,8 +44,8 @@ class InterviewPapersTest {
     }
 
     @Test void aContrastNamesThePartThatDiffers() {
-        assertEquals(List.of("It leaves s.vote = n1, not null.", "It leaves s.yes[1] = 0, not 1.",
-                        "It leaves s.log = [a], not [a, b]."),
+        assertEquals(List.of("s.vote = n1, not null", "s.yes[1] = 0, not 1",
+                        "s.log = [a], not [a, b]"),
                 StepContrast.differences("s", Value.of("S(term=1, vote=n1, yes=[1, 0], log=[a])"),
                         Value.of("S(term=1, vote=null, yes=[1, 1], log=[a, b])")).toList());
     }

@@ -11,11 +11,12 @@ import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class StepContrastTest {
 
-    private static final class Voter extends Node<String> {
+    private static class Voter extends Node<String> {
         private final boolean syncsFirst;
 
         Voter(boolean syncsFirst) {
@@ -43,16 +44,30 @@ class StepContrastTest {
         assertEquals("It syncs before it sends.", contrast(2));
     }
 
+    @Test void aMessageIsNamedWithItsReceiver() {
+        Trace voting = trace(true, 2), silent = trace(() -> new Voter(true) {
+            @Override protected void receive(NodeId from, String message) {}
+        }, 2);
+        assertEquals("It sends \"vote\" to n1. It saves its state, and syncs.",
+                StepContrast.of(asked(voting), voting, silent, Set.of()));
+    }
+
+    private static Event asked(Trace trace) {
+        return trace.ofKind(Kind.DELIVER).getFirst();
+    }
+
     /** The voter crashes instead of going beyond this many sends and syncs. */
     private static String contrast(int effects) {
         Trace original = trace(true, effects), changed = trace(false, effects);
-        Event step = original.events().stream().filter(e -> e.kind() == Kind.DELIVER)
-                .findFirst().orElseThrow();
-        return StepContrast.of(step, original, changed, Set.of("syncsFirst"));
+        return StepContrast.of(asked(original), original, changed, Set.of("syncsFirst"));
     }
 
     private static Trace trace(boolean syncsFirst, int effects) {
-        return cluster(2, () -> new Voter(syncsFirst))
-                .fault(new Fault.CrashInside(ms(0), ms(500), 0, effects)).run().trace();
+        return trace(() -> new Voter(syncsFirst), effects);
+    }
+
+    private static Trace trace(Supplier<Voter> voter, int effects) {
+        return cluster(2, voter).fault(new Fault.CrashInside(ms(0), ms(500), 0, effects)).run()
+                .trace();
     }
 }
