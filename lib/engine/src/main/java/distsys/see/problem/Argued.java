@@ -43,6 +43,11 @@ public final class Argued extends Part {
         return "Give a run that breaks the guarantee, or argue why none exists.";
     }
 
+    @Override String partialCredit() {
+        return "For a proposed change, the right verdict with an incomplete run or argument earns "
+                + "some points, but a verdict alone earns none.";
+    }
+
     @Override int weight() {
         return rubric.size();
     }

@@ -65,6 +65,11 @@ public final class Choice extends Part {
         return isSingle ? offered() : Stream.concat(offered().stream(), Stream.of("None of them")).toList();
     }
 
+    @Override String partialCredit() {
+        return isSingle ? "" : "If a part says “Choose all that apply”, you earn half if just one box is wrong, unless you tick every "
+                + "option, no box, or “None of them”.";
+    }
+
     @Override void describe(ObjectNode part) {
         options.stream().map(Option::reason).forEach(part.put("form", isSingle ? "one" : "all").putArray("reasons")::add);
     }

@@ -38,6 +38,11 @@ public abstract sealed class Part permits Choice, Typed, Ordering, Argued {
         return 2;
     }
 
+    /** An exam's rule for parts of this form, which must not depend on the answer; empty if they are all or nothing. */
+    String partialCredit() {
+        return "";
+    }
+
     String answerText() {
         return answer().isEmpty() ? "none" : String.join("; ", answer());
     }

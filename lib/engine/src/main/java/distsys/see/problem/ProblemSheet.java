@@ -4,6 +4,7 @@ import static distsys.see.text.Markup.xml;
 
 import distsys.see.text.Hash;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Problems as two documents to print: the sheet, and its key. A version code on both shows that they belong together.
@@ -13,18 +14,17 @@ import java.util.List;
 public record ProblemSheet(String title, int minutes, List<Entry> entries) {
 
     private static final String RULES = """
-            <p>You have %d minutes for %d points. Each problem stands alone. A part earns its points if it is wholly right. Where you write
-            a list, and the right one has three or more items, you earn half if just one is wrong, extra or missing. Where you choose all
-            that apply, you earn half if just one box is wrong, unless you tick all, none or “None of them”. Numbering steps is all or
-            nothing. For a proposed change, a verdict without a run or an argument earns nothing.</p>
+            <p>You have %d minutes for %d points. Each problem stands alone. A part earns its points if it is wholly right, and otherwise
+            none. %s</p>
             """;
     private static final String MARKING = """
             <p><b>For markers.</b> A part that follows correctly from the student's earlier wrong answer earns its points. Possible steps
             after the end of a right order cost nothing. For a proposed change, a wrong verdict earns nothing, and so does a verdict alone.
             With the right verdict, stated or clearly implied, use the first of these rules that applies. A run or an argument that is
             right and complete earns all points, even if it is unlike ours. A run, finished or not, earns 1 point in all if it cannot
-            happen or could not go on to break the guarantee. Mark any other run or argument by the rubric, where an item with a gap or a
-            flaw earns 1 point, and a missing item earns nothing.</p>
+            happen or could not go on to break the guarantee, unless correcting one number or one step repairs it. Mark any other run or
+            argument by the list under “A full answer shows this”. An item earns its points if the answer states or clearly implies it,
+            1 point if it is there with a gap or a flaw, and otherwise nothing.</p>
             """;
 
     /** @param kind its id, or that of a proposed change. Only the key shows it, where tools/course/teaching/exam.py reads it */
@@ -41,10 +41,18 @@ public record ProblemSheet(String title, int minutes, List<Entry> entries) {
         return Printout.forStaff(heading, "", body(heading, note, true));
     }
 
+    /** It names only the exceptions that this paper needs. */
+    private String rules() {
+        String exceptions = entries.stream().flatMap(entry -> entry.problem().parts().stream()).map(Part::partialCredit)
+                .filter(rule -> !rule.isEmpty()).distinct().collect(Collectors.joining(" "));
+        return RULES.formatted(minutes, entries.stream().mapToInt(Entry::points).sum(),
+                exceptions.isEmpty() ? "" : "These are the only exceptions. " + xml(exceptions));
+    }
+
     private String body(String heading, String note, boolean isKey) {
         String version = Hash.of(entries.stream().map(entry -> entry.problem().text()).toArray(String[]::new));
         var body = new StringBuilder("<h1>" + xml(heading) + "</h1><p>Version " + version + " &emsp; " + xml(note) + "</p>\n");
-        if (minutes > 0) body.append(RULES.formatted(minutes, entries.stream().mapToInt(Entry::points).sum()) + (isKey ? MARKING : ""));
+        if (minutes > 0) body.append(rules() + (isKey ? MARKING : ""));
         int number = 0;
         for (Entry entry : entries) {
             String kind = isKey ? " <code class=\"points\">" + xml(entry.kind()) + "</code>" : "";
