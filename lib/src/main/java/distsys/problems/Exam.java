@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -213,7 +212,6 @@ final class Exam {
      * and a note for the keys. Lists are separated by spaces.
      */
     static void main(String[] args) {
-        Locale.setDefault(Locale.ROOT);         // see UnitSheet
         ArrayNode all = JsonNodeFactory.instance.arrayNode();
         int minutes = Integer.parseInt(args[2]);
         Exam exam;

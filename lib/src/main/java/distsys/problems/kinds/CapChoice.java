@@ -1,6 +1,8 @@
 package distsys.problems.kinds;
 
-import static distsys.problems.kinds.RegisterDesign.SERVERS;
+import static distsys.problems.kinds.FiveServers.SERVERS;
+import static distsys.problems.kinds.FiveServers.listed;
+import static distsys.problems.kinds.FiveServers.names;
 import static distsys.problems.kinds.TermLog.server;
 
 import distsys.problems.kinds.RegisterDesign.Primary;
@@ -174,13 +176,5 @@ public final class CapChoice implements Generator<CapChoice.Instance> {
                 .findFirst();
         return here.or(() -> elsewhere).map(reason -> new Ruling(false, reason))
                 .orElse(new Ruling(true, "even an isolated server answers every request"));
-    }
-
-    private static List<String> names(List<Integer> servers) {
-        return servers.stream().map(TermLog::server).toList();
-    }
-
-    private static String listed(List<Integer> servers) {
-        return Lists.inWords(names(servers));
     }
 }

@@ -49,8 +49,8 @@ public final class CounterMerge implements Generator<CounterMerge.Instance> {
         if (!isInstructive(instance.steps())) return Optional.empty();
         return Optional.of(new Problem()
                 .tell("Three servers share a PN-counter: P has each server’s total of additions, and N its total of "
-                        + "subtractions. All totals start at 0. Each dot is an update. Each arrow carries the sender’s "
-                        + "whole state, which the receiver merges into its own.")
+                        + "subtractions, without their sign. All totals start at 0. Each dot is an update. Each arrow carries "
+                        + "the sender’s whole state, which the receiver merges into its own.")
                 .show(figure(instance.steps()))
                 .ask(askTotals(instance.steps(), "P", "added", PnCounter::added))
                 .ask(askTotals(instance.steps(), "N", "subtracted", PnCounter::taken)));
@@ -89,7 +89,7 @@ public final class CounterMerge implements Generator<CounterMerge.Instance> {
                 .positions(at -> "The %s number is all that %s has %s, as far as B knows. Count each update once, without its sign."
                         .formatted(PLACES.get(at), SERVERS.get(at), verb))
                 .explained("Follow the arrows from left to right, and keep the greater of each total.",
-                        "B’s copy of " + name + " is " + trace + ".");
+                        "B’s copy of " + name + " is " + trace + ". An update counts only if arrows lead from it to B.");
     }
 
     private static List<Long> totals(GCounter half) {

@@ -58,9 +58,9 @@ enum FailoverChange {
     LOCAL_FILTER(Goal.DUPLICATE,
             "Normally, each log entry includes its request’s ID, so that a retry is recognized. The flaw: a primary keeps the IDs "
                     + "only in its own memory.",
-            "Any order works if {behind} stores {write} before its fence, and Ann, who has no acknowledgement, retries after the "
-                    + "promotion. With {write}, {behind} reports the longer log and is promoted. Only {old} knows the request’s ID, "
-                    + "so {behind} appends {write} again.",
+            "Any order works if {behind} stores {write} before its fence, the promotion follows both fences, and Ann, who has no "
+                    + "acknowledgement, retries after that. With {write}, {behind} reports the longer log and is promoted. Only {old} "
+                    + "knows the request’s ID, so {behind} appends {write} again.",
             SHIP_BEHIND, FENCE_AHEAD, FENCE_BEHIND, PROMOTE, RESPONSE, RETRY);
 
     enum Goal {

@@ -1,9 +1,10 @@
 package distsys.problems.kinds;
 
+import static distsys.problems.kinds.FiveServers.MAJORITY;
+import static distsys.problems.kinds.FiveServers.SERVERS;
+import static distsys.problems.kinds.FiveServers.listed;
 import static distsys.problems.kinds.PaxosTable.BALLOTS;
 import static distsys.problems.kinds.PaxosTable.MAJORITIES;
-import static distsys.problems.kinds.PaxosTable.MAJORITY;
-import static distsys.problems.kinds.PaxosTable.SERVERS;
 import static distsys.problems.kinds.PaxosTable.VALUES;
 import static distsys.problems.kinds.TermLog.server;
 
@@ -80,8 +81,7 @@ public final class PaxosState implements Generator<PaxosState.Instance> {
 
     private static boolean misleads(Instance it) {
         String right = it.table.proposal(it.heard, OWN);
-        return !right.equals(OWN) && !byHighestPromise(it).contains(right)
-                && !byCount(it).equals(List.of(right));
+        return !byHighestPromise(it).contains(right) && !byCount(it).equals(List.of(right));
     }
 
     @Override public Optional<Problem> pose(Instance it) {
@@ -244,9 +244,5 @@ public final class PaxosState implements Generator<PaxosState.Instance> {
 
     private static String report(Row row) {
         return row.hasAccepted() ? row.value() + " in ballot " + row.ballot() : "nothing";
-    }
-
-    private static String listed(List<Integer> servers) {
-        return Lists.inWords(servers.stream().map(TermLog::server).toList());
     }
 }

@@ -1,5 +1,8 @@
 package distsys.problems.kinds;
 
+import static distsys.problems.kinds.FiveServers.MAJORITY;
+import static distsys.problems.kinds.FiveServers.SERVERS;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -17,8 +20,7 @@ import java.util.stream.Stream;
  */
 record PaxosTable(List<Row> rows) {
 
-    static final List<Integer> SERVERS = List.of(0, 1, 2, 3, 4);
-    static final int MAJORITY = 3, BALLOTS = 4;
+    static final int BALLOTS = 4;
     static final List<String> VALUES = List.of("tea", "coffee");
     static final List<List<Integer>> MAJORITIES =
             subsets(SERVERS).filter(servers -> servers.size() == MAJORITY).toList();

@@ -1,5 +1,6 @@
 package distsys.problems.kinds;
 
+import static distsys.problems.kinds.FiveServers.SERVERS;
 import static distsys.problems.kinds.TermLog.server;
 
 import java.util.List;
@@ -9,8 +10,6 @@ import java.util.List;
  * 2002, §2 and §3.2). A side is the servers that can reach each other.
  */
 sealed interface RegisterDesign {
-
-    List<Integer> SERVERS = List.of(0, 1, 2, 3, 4);
 
     /** Whether something is so, and why. */
     record Ruling(boolean holds, String reason) {}

@@ -69,7 +69,7 @@ public final class SpannerRead implements Generator<SpannerRead.Instance> {
 
     private static Typed value(Instance it) {
         int seen = valueAt(it, it.latest);
-        Typed part = Typed.number("T turns out to commit at " + it.stamps.get(1) + ", and the only later write to x, x = 3, at "
+        Typed part = Typed.number("T turns out to commit at " + it.stamps.get(1) + ". The only later write sets x to 3, and commits at "
                 + it.stamps.getLast() + ". Which value of x does the read-only transaction get?", seen);
         for (int value = 1; value <= it.stamps.size(); value++) {
             int stamp = it.stamps.get(value - 1);

@@ -1,5 +1,9 @@
 package distsys.problems.kinds;
 
+import static distsys.problems.kinds.FiveServers.MAJORITY;
+import static distsys.problems.kinds.FiveServers.SERVERS;
+import static distsys.problems.kinds.FiveServers.listed;
+import static distsys.problems.kinds.FiveServers.names;
 import static distsys.problems.kinds.TermLog.server;
 
 import distsys.see.problem.Problem;
@@ -16,9 +20,6 @@ import java.util.stream.Collectors;
  * The logs come from a run of the real servers, and so does every vote.
  */
 public final class WhoWins implements Generator<WhoWins.Instance> {
-
-    private static final List<Integer> SERVERS = List.of(0, 1, 2, 3, 4);
-    private static final int MAJORITY = 3;
 
     record Instance(List<TermLog> logs, List<Integer> down) {
 
@@ -161,13 +162,5 @@ public final class WhoWins implements Generator<WhoWins.Instance> {
      */
     private static boolean hasLaterThreat(List<TermLog> logs, TermLog safe) {
         return logs.stream().anyMatch(log -> log.conflictsWith(safe) && log.lastTerm() > safe.lastTerm());
-    }
-
-    private static List<String> names(List<Integer> servers) {
-        return servers.stream().map(TermLog::server).toList();
-    }
-
-    private static String listed(List<Integer> servers) {
-        return Lists.inWords(names(servers));
     }
 }

@@ -159,6 +159,7 @@ final class AppendOffsets {
 
         private void finishIfStored(String record) {
             if (holders.get(record).size() < 2) return;
+            promised.put(record, offsets.get(record));      // even if no attempt is open
             for (int number : List.copyOf(open.keySet())) {
                 if (records.get(number).equals(record)) succeed(close(number));
             }

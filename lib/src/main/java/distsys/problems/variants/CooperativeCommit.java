@@ -2,6 +2,7 @@ package distsys.problems.variants;
 
 import static distsys.Lab.explore;
 
+import distsys.Exploration;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.util.List;
@@ -172,11 +173,27 @@ final class CooperativeCommit {
         }
     }
 
-    static final class Inferring extends Participant {
+    static class Inferring extends Participant {
+        final TreeSet<NodeId> inDoubt = new TreeSet<>();
+
         @Override protected void receive(NodeId from, Object message) {
-            // The search has two participants, so one answer is all of them.
-            if (message instanceof InDoubt && status == Status.PREPARED) finish(Status.COMMITTED);
-            else super.receive(from, message);
+            if (message instanceof InDoubt && status == Status.PREPARED) {
+                inDoubt.add(from);
+                if (inDoubt.size() >= answersNeeded()) finish(Status.COMMITTED);
+            } else {
+                super.receive(from, message);
+            }
+            if (hasOutcome()) inDoubt.clear();
+        }
+
+        int answersNeeded() {
+            return peers().size() - 1;
+        }
+    }
+
+    static final class Hasty extends Inferring {
+        @Override int answersNeeded() {
+            return 1;
         }
     }
 
@@ -225,20 +242,30 @@ final class CooperativeCommit {
                                 + "to a participant that aborted without having prepared.",
                         "That participant’s abort is on its disk, so it never prepares, and the "
                                 + "two cases exclude each other."),
-                search(Resending::new, Inferring::new, Inferring::new),
-                search(Coordinator::new, Inferring::new, Inferring::new));
+                search(Resending::new, Inferring::new, Inferring::new)
+                        .or(withThree(Inferring::new)),
+                search(Coordinator::new, Inferring::new, Inferring::new)
+                        .and(withThree(Hasty::new)));
     }
 
     private static VariantSearch search(Supplier<Coordinator> coordinator,
             Supplier<Participant> a, Supplier<Participant> b) {
-        return VariantSearch.explored(() -> explore(1, coordinator).with(1, a).with(1, b)
-                .names("coordinator", "A", "B").timeouts(2).duplicating().crashes(1).restarts(1)
-                .always("one outcome", s -> {
-                    // From the disks, since a node that is down has an outcome too.
-                    List<Object> saved = IntStream.range(0, s.size())
-                            .filter(node -> !(s.node(node) instanceof Reader))
-                            .mapToObj(node -> s.onDisk(node, "status")).toList();
-                    return !(saved.contains(Status.COMMITTED) && saved.contains(Status.ABORTED));
-                }));
+        return oneOutcome(() -> explore(1, coordinator).with(1, a).with(1, b)
+                .names("coordinator", "A", "B").timeouts(2).duplicating().crashes(1).restarts(1));
+    }
+
+    /** With two participants, one answer is all of them. Three leave no room for faults. */
+    private static VariantSearch withThree(Supplier<Participant> participant) {
+        return oneOutcome(() -> explore(1, Resending::new).with(3, participant).timeouts(1));
+    }
+
+    private static VariantSearch oneOutcome(Supplier<Exploration<?>> model) {
+        return VariantSearch.explored(() -> model.get().always("one outcome", s -> {
+            // From the disks, since a node that is down has an outcome too.
+            List<Object> saved = IntStream.range(0, s.size())
+                    .filter(node -> !(s.node(node) instanceof Reader))
+                    .mapToObj(node -> s.onDisk(node, "status")).toList();
+            return !(saved.contains(Status.COMMITTED) && saved.contains(Status.ABORTED));
+        }));
     }
 }

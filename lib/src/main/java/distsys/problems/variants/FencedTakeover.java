@@ -35,10 +35,11 @@ final class FencedTakeover {
                             + "epoch, to its backups. When any one backup replies with a length k, "
                             + "the primary acknowledges the first k writes in its own log to their "
                             + "clients.",
-                    "A backup ignores a log from an epoch below its own, and does not reply. "
-                            + "Otherwise, it keeps either that log or its own, whichever is more "
-                            + "up to date (by the epoch it came from, then by length), and replies "
-                            + "with only the length of the log that it kept.",
+                    "A backup is in epoch 1 until it adopts another. It ignores a log from an "
+                            + "earlier epoch, and does not reply. Otherwise, it keeps either that "
+                            + "log or the one that it has, whichever is more up to date (by the "
+                            + "epoch it came from, then by length), and replies with only the "
+                            + "length of the log that it kept.",
                     "The controller fences both backups: each adopts epoch 2, and reports its "
                             + "log’s length.",
                     "Once it has both reports, the controller promotes the backup with the longer "
@@ -183,7 +184,7 @@ final class FencedTakeover {
         return Variant.unsafe("length-for-old-epoch", FAILOVER,
                 "If a backup stores a write just before its fence and its reply is lost, n1’s "
                         + "client never learns that the write succeeded. A colleague changes rule "
-                        + "2: a backup still stores nothing from an epoch below its own, but it "
+                        + "2: a backup still stores nothing from an earlier epoch, but it "
                         + "replies with its log’s length in that case too.",
                 "n1 has acknowledged A, but the log of the new primary, n2, holds only B.",
                 "At the start, all logs are empty, except that n1 has just appended Ann’s write "

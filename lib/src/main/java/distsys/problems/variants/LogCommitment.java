@@ -3,6 +3,7 @@ package distsys.problems.variants;
 import static distsys.Lab.explore;
 
 import distsys.Exploration;
+import distsys.algo.raft.Role;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.util.ArrayList;
@@ -15,8 +16,6 @@ import java.util.function.Supplier;
  * 5.4). An entry is just its term, which identifies it together with its index.
  */
 final class LogCommitment {
-
-    enum Role { FOLLOWER, CANDIDATE, LEADER }
 
     sealed interface Message {
         int term();
@@ -52,7 +51,8 @@ final class LogCommitment {
                             + "up to the index that it acknowledges."),
             "Messages may be delayed, reordered, duplicated or lost, and timeouts may come at any "
                     + "time. A server that crashes stays down.",
-            "If a leader commits an entry, every leader of a later term has that entry.");
+            "If the leader of term t commits an entry, every leader of a term after t has that "
+                    + "entry.");
 
     static class Server extends Node<Object> {
         Role role = Role.FOLLOWER;

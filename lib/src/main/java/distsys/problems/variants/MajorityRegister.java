@@ -31,6 +31,7 @@ final class MajorityRegister {
     record Reply(int op, Copy copy) {}
     record Store(int op, Copy copy) {}
     record Ack(int op) {}
+    record AnnStores() {}
 
     private static final int REPLICAS = 3;
     private static final NodeId BOB = NodeId.of(REPLICAS);
@@ -50,9 +51,9 @@ final class MajorityRegister {
                     "To store a copy, the coordinator keeps it, sends it to the other two, and "
                             + "waits for one acknowledgement. They keep it and acknowledge it. "
                             + "Keeping a copy has no effect on a replica that has a newer one."),
-            "Operations may overlap. Messages may be delayed, reordered or lost, but a reply or "
-                    + "an acknowledgement counts only for its own operation. A replica may crash, "
-                    + "and then stays down.",
+            "Operations may overlap. Messages may be delayed, reordered or lost, but not "
+                    + "duplicated. A reply or an acknowledgement counts only for its own "
+                    + "operation. A replica may crash, and then stays down.",
             "The register is linearizable.");
 
     /** Bob reads or writes 31, and then reads, while Ann's write of 31 is in progress. */
@@ -82,9 +83,12 @@ final class MajorityRegister {
         Copy storing;
 
         @Override protected void start() {
-            if (id().index() != 0) return;
+            if (id().index() == 0) storeForAnn();
+        }
+
+        final void storeForAnn() {
             keep(NEW);
-            sendToOthers(new Store(op, NEW));
+            sendToOthers(new Store(0, NEW));
         }
 
         @Override protected void receive(NodeId from, Object message) {
@@ -166,6 +170,16 @@ final class MajorityRegister {
     }
 
     static class CopyInQuery extends Replica {
+        /** Ann's write may reach this step in the middle of one of Bob's reads. */
+        @Override protected void start() {
+            if (id().index() == 0) send(id(), new AnnStores());
+        }
+
+        @Override protected void receive(NodeId from, Object message) {
+            if (message instanceof AnnStores) storeForAnn();
+            else super.receive(from, message);
+        }
+
         @Override Object readQuery() {
             return new QueryWith(op, copy);
         }
@@ -179,6 +193,13 @@ final class MajorityRegister {
     static final class ForgetsReply extends CopyInQuery {
         @Override void finishRead(Copy theirs) {
             respond(theirs);
+        }
+    }
+
+    static final class ReturnsOwnCopy extends CopyInQuery {
+        @Override void finishRead(Copy theirs) {
+            keep(theirs);
+            respond(copy);
         }
     }
 
@@ -210,7 +231,8 @@ final class MajorityRegister {
                         + "Instead, a read’s query carries the coordinator’s copy. A replica keeps "
                         + "that copy, as in rule 4, and then replies with the copy that it now "
                         + "has. At the first reply, the coordinator likewise keeps the reply’s "
-                        + "copy, and returns that copy’s value. Writes stay as they are.",
+                        + "copy. It returns the reply’s value, even if its own copy is newer by "
+                        + "then. Writes stay as they are.",
                 "When a read returns a version, the replica that replied and the coordinator "
                         + "both have that version or a newer one, and neither ever goes back. Two "
                         + "of three are a majority, so every operation still leaves its version, "
@@ -227,7 +249,8 @@ final class MajorityRegister {
                                 + "the read began.",
                         "Majorities overlap, so no operation misses the version of one that has "
                                 + "returned, and the order of versions agrees with real time."),
-                search(CopyInQuery::new), search(ForgetsReply::new));
+                search(CopyInQuery::new),
+                search(ForgetsReply::new).and(search(ReturnsOwnCopy::new)));
     }
 
     /**

@@ -175,11 +175,11 @@ final class MajorityStore {
                         + "client.",
                 "The write of version 1 is complete, but the read returns version 0.",
                 "At the start, the client is writing version 1. Only r0 has received it, and the "
-                        + "client has r0’s acknowledgement; now it resends the write to the "
-                        + "others. Recovery restores every write that was complete at the crash, "
-                        + "but it can miss one that is still in progress. The client goes on "
-                        + "counting the acknowledgement from before the crash, so the write "
-                        + "completes although only one replica has it.",
+                        + "client has r0’s acknowledgement; our run begins as it resends the "
+                        + "write to the others. Recovery restores every write that was complete "
+                        + "at the crash, but it can miss one that is still in progress. The client "
+                        + "goes on counting the acknowledgement from before the crash, so the "
+                        + "write completes although only one replica has it.",
                 List.of("A replica acknowledges a write, crashes, and recovers from responses that "
                                 + "the other two sent before they had that write.",
                         "The write completes with that acknowledgement and one more.",

@@ -34,7 +34,8 @@ final class PaxosBallots {
             List.of("A proposer sends Ask, with its ballot, to all five servers.",
                     "A server ignores an Ask if its promise is higher. Otherwise it raises its "
                             + "promise to that ballot, and answers with the ballot and a report: "
-                            + "what it last accepted, if anything, and in which ballot.",
+                            + "the proposal that it accepted most recently, if any, with that "
+                            + "proposal’s ballot.",
                     "Once three servers have answered for its ballot, the proposer sends one "
                             + "proposal to all five: the reported value with the highest ballot, "
                             + "or its own value if none was reported.",
@@ -172,7 +173,9 @@ final class PaxosBallots {
                         + "S5 have accepted its tea, so tea is chosen. Ballot 2’s Ask never "
                         + "reached S1, so its promise is still 1. It can therefore "
                         + "accept the older proposal after the newer one, and then it no longer "
-                        + "reports tea. Ballot 3, from P3, depends on S1 to learn of the tea.",
+                        + "reports tea. Ballot 3, from P3, depends on S1 to learn of the tea. The "
+                        + "change would be safe if a server reported the accepted proposal with "
+                        + "the highest ballot instead.",
                 List.of("A value is chosen with the help of a server that has not answered that "
                                 + "ballot, and so still has a lower promise.",
                         "That server then accepts a late proposal from a lower ballot, and "

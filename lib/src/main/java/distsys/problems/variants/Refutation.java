@@ -2,6 +2,7 @@ package distsys.problems.variants;
 
 import static distsys.Lab.explore;
 
+import distsys.Exploration;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.util.List;
@@ -130,27 +131,31 @@ final class Refutation {
     }
 
     /** It begins just below a multiple of ten, so that a short run can get past one. */
-    static final class SavingRarely extends Member {
-        private final int jump;
-
-        SavingRarely(int jump) {
-            this.jump = jump;
-        }
-
+    static class SavingRarely extends Member {
         @Override protected void start() {
             int stored = disk().read(NUMBER, -1);
-            if (stored < 0) {
-                save();
-                incarnation = BLOCK - 1;
-            } else {
-                incarnation = stored + jump;
-                save();
-            }
+            incarnation = stored < 0 ? 0 : stored + jump();
+            super.save();
+            if (stored < 0) incarnation = BLOCK - 1;
+        }
+
+        int jump() {
+            return BLOCK;
         }
 
         @Override void save() {
             if (incarnation % BLOCK == 0) super.save();
         }
+    }
+
+    static final class NotJumping extends SavingRarely {
+        @Override int jump() {
+            return 0;
+        }
+    }
+
+    static final class SavingOnlyAtRestart extends SavingRarely {
+        @Override void save() {}
     }
 
     private Refutation() {}
@@ -193,13 +198,26 @@ final class Refutation {
                         "The others only copy numbers, so no suspicion is above X’s number, and "
                                 + "X’s answer ranks above the suspicion.",
                         "A belief never falls in rank, so no late copy brings the suspicion back."),
-                search(() -> new Watcher(BLOCK - 1), () -> new SavingRarely(BLOCK)),
-                search(() -> new Watcher(BLOCK - 1), () -> new SavingRarely(0)));
+                search(() -> new Watcher(BLOCK - 1), SavingRarely::new)
+                        .or(pastTen(SavingRarely::new)),
+                pastTen(NotJumping::new).and(pastTen(SavingOnlyAtRestart::new)));
+    }
+
+    /**
+     * It takes three suspicions to get from 9 to “suspect, 11”, which a restart at 10 would miss.
+     * That leaves room for only one watcher.
+     */
+    private static VariantSearch pastTen(Supplier<Member> member) {
+        return refuted(() -> explore(1, () -> new Watcher(BLOCK - 1)).with(1, member).timeouts(3));
     }
 
     private static VariantSearch search(Supplier<Watcher> watcher, Supplier<Member> member) {
-        return VariantSearch.explored(() -> explore(WATCHERS, watcher).with(1, member)
-                .names("A", "B", "X").timeouts(2).crashes(1).restarts(1)
+        return refuted(() -> explore(WATCHERS, watcher).with(1, member).names("A", "B", "X")
+                .timeouts(2));
+    }
+
+    private static VariantSearch refuted(Supplier<Exploration<?>> model) {
+        return VariantSearch.explored(() -> model.get().crashes(1).restarts(1)
                 .always("refuted for good", s -> s.nodes().stream().noneMatch(
                         node -> node instanceof Watcher w && w.holdsAnsweredSuspicion())));
     }

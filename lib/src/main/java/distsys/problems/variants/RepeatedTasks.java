@@ -45,7 +45,7 @@ final class RepeatedTasks {
                             + "the task’s output file. When it has done so for all of them, it "
                             + "announces that the job is finished."),
             "Workers may be slow, or crash and stay down. Messages may be delayed, reordered or "
-                    + "lost. The master and the file system never fail.",
+                    + "lost, but not duplicated. The master and the file system never fail.",
             "From the announcement on, the output files hold a result that the job could have "
                     + "produced on one machine, running each task once.");
 

@@ -2,6 +2,7 @@ package distsys.problems.variants;
 
 import static distsys.Lab.explore;
 
+import distsys.algo.raft.Role;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.util.ArrayList;
@@ -12,8 +13,6 @@ import java.util.stream.IntStream;
 
 /** Lesson 44's election, without logs (Ongaro and Ousterhout, 2014, section 5.2). */
 final class TermElection {
-
-    enum Role { FOLLOWER, CANDIDATE, LEADER }
 
     sealed interface Message {
         int term();

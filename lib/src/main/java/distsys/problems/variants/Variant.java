@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
  * @param rubric    three things that any right answer shows, whichever run or argument it gives
  * @param changed   searches the changed protocol
  * @param control   the same search of a neighbour with the opposite verdict: the baseline, or, for
- *                  a safe change, a similar one that is not
+ *                  a safe change, similar ones that are not
  */
 record Variant(String id, Baseline baseline, String change, String harm, String reasoning,
                List<String> rubric, VariantSearch changed, VariantSearch control)
@@ -82,9 +82,7 @@ record Variant(String id, Baseline baseline, String change, String harm, String 
 
     /** A start counts only if the node sends something. */
     private static boolean isStep(Event e, Trace trace) {
-        if (e.kind() != Kind.START) {
-            return e.kind().runsHandler() || e.kind() == Kind.CRASH || e.kind() == Kind.PAUSE;
-        }
+        if (e.kind() != Kind.START) return e.kind().runsHandler() || e.kind() == Kind.CRASH;
         return trace.events().stream().dropWhile(other -> other.seq() <= e.seq())
                 .takeWhile(other -> !other.kind().runsHandler())
                 .anyMatch(other -> other.kind() == Kind.SEND);

@@ -1,11 +1,9 @@
 package distsys.problems.variants;
 
-import distsys.Cluster;
 import distsys.Exploration;
 import distsys.Run;
 import distsys.run.explore.Finding;
 import distsys.trace.Trace;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -33,24 +31,18 @@ interface VariantSearch {
         };
     }
 
-    /**
-     * For protocols that read clocks: takes the first of the seeds from 1 to {@code seeds} that
-     * fails. The cluster has one claim, made with {@code always}, whose name is {@code claim}.
-     */
-    static VariantSearch simulated(Supplier<Cluster<?>> model, String claim, int seeds,
-            Duration length) {
-        return () -> {
-            for (int seed = 1; seed <= seeds; seed++) {
-                Run<?> run = model.get().seed(seed).run(length);
-                if (!run.failed()) continue;
-                requireBroken(run, claim);
-                return Optional.of(run.trace());
-            }
-            return Optional.empty();
-        };
+    /** Finds a run if either search does. */
+    default VariantSearch or(VariantSearch other) {
+        return () -> violation().or(other::violation);
     }
 
-    private static void requireBroken(Run<?> run, String claim) {
+    /** Finds a run only if both searches do. */
+    default VariantSearch and(VariantSearch other) {
+        return () -> violation().flatMap(_ -> other.violation());
+    }
+
+    /** @throws IllegalStateException unless the run has failed for breaking this claim */
+    static void requireBroken(Run<?> run, String claim) {
         if (!run.failed() || !run.failure().contains(claim)) {
             throw new IllegalStateException("In the simulator, the run does not break “" + claim
                     + "”: " + run.failure());

@@ -4,6 +4,7 @@ import static distsys.Lab.cluster;
 import static distsys.Lab.constant;
 
 import distsys.Cluster;
+import distsys.Run;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.trace.Trace;
@@ -201,8 +202,10 @@ final class WaitedTimestamps {
     }
 
     private static Optional<Trace> violation(Source source, List<Clock> clocks) {
-        return VariantSearch.simulated(() -> shops(source, clocks), CLAIM, 1, Duration.ofSeconds(1))
-                .violation();
+        Run<?> run = shops(source, clocks).seed(1).run(Duration.ofSeconds(1));
+        if (!run.failed()) return Optional.empty();
+        VariantSearch.requireBroken(run, CLAIM);
+        return Optional.of(run.trace());
     }
 
     private static Cluster<?> shops(Source source, List<Clock> clocks) {
