@@ -239,7 +239,7 @@ distsys.problems.Problems.named("stamps", 19)
 
 // %% tags=["recorded", "optional"]
 // Problem: A proposed change
-distsys.problems.Problems.named("variants-1", 24)
+distsys.problems.Problems.named("variants-1", 0)
 
 // %% [markdown]
 // **Optional:** in this puzzle, try to rebuild the worst run of [lesson 00](../0-start-here/00-start-here.ipynb) from memory.

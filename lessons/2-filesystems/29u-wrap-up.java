@@ -214,7 +214,7 @@ distsys.problems.Problems.named("skew", 29)
 
 // %% tags=["recorded", "optional"]
 // Problem: A proposed change
-distsys.problems.Problems.named("variants-2", 24)
+distsys.problems.Problems.named("variants-2", 0)
 
 // %% [markdown]
 // **Optional:** in [lesson 20](20-google-file-system.ipynb), an old version number gives a stale replica away. But if a replica doesn't

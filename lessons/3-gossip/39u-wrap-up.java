@@ -154,7 +154,7 @@ distsys.problems.Problems.named("miscount", 39)
 
 // %% tags=["recorded", "optional"]
 // Problem: A proposed change
-distsys.problems.Problems.named("variants-3", 24)
+distsys.problems.Problems.named("variants-3", 0)
 
 // %% [markdown]
 // The next one comes from an earlier unit.

@@ -259,7 +259,7 @@ distsys.problems.Problems.named("paxos", 49)
 
 // %% tags=["recorded", "optional"]
 // Problem: A proposed change
-distsys.problems.Problems.named("variants-4", 24)
+distsys.problems.Problems.named("variants-4", 0)
 
 // %% [markdown]
 // **Optional:** in this puzzle, you play the network against a Raft election with one changed rule.

@@ -208,7 +208,7 @@ distsys.problems.Problems.named("spanner", 69)
 
 // %% tags=["recorded", "optional"]
 // Problem: A proposed change
-distsys.problems.Problems.named("variants-5", 24)
+distsys.problems.Problems.named("variants-5", 0)
 
 // %% [markdown]
 // **Optional:** in this puzzle, a Raft leader skips the log for reads, and instead asks whether it still leads. Each round of asking has a
