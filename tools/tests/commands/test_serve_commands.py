@@ -80,17 +80,27 @@ class Serve(CommandTest):
     def test_a_raft_that_has_passed_in_a_file_is_served(self):
         (self.folder / "desk").mkdir()
         raft = (SOLUTIONS / "46-raft-persistence/feedback/answer.java").read_text(encoding="utf-8")
-        self.write("MyRaft.java", "package mine;\nimport java.util.function.IntSupplier;\n"
-                   "class Helper { IntSupplier zero; }\n@FromThePaper\n"
-                   + raft.replace("return 0;", "return new Helper().zero == null ? 0 : 1;"))
+        self.write("MyRaft.java", "import java.util.function.IntSupplier;\n"
+                   "class Helper { IntSupplier zero; }\nint NONE = 0;\n/// The task.\n@FromThePaper\n"
+                   + raft.replace("return 0;", "return new Helper().zero == null ? NONE : 1;"))
         self.course("grade", "MyRaft.java", "--exercise", "46-raft-persistence")
         self.assertIn("class Helper", self.read("desk/progress.json"))
+        self.assertNotIn("The task.", self.read("desk/progress.json"))
         with subprocess.Popen([self.program, "serve", STORE], cwd=self.folder, env=self.variables, encoding="utf-8",
                               stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT) as child:
             try:
                 self.assertIn("the last version that passed", await_line(child, "Serving .*")[0])
             finally:
                 child.send_signal(signal.SIGINT)
+
+    def test_a_failing_file_from_the_paper_gets_no_hints_and_is_not_saved(self):
+        (self.folder / "desk").mkdir()
+        raft = (SOLUTIONS / "46-raft-election/feedback/answer.java").read_text(encoding="utf-8")
+        self.write("MyRaft.java", "@FromThePaper\n" + raft.replace("votedFor == null", "true"))
+        report = self.course("grade", "MyRaft.java", "--exercise", "46-raft-election", code=1)
+        self.assertIn("There are no hints", report.stdout)
+        saved = "".join(file.read_text() for file in (self.folder / "desk").glob("*.json"))
+        self.assertNotIn("class MyRaft", saved)
 
     def test_wrong_use_gets_a_sentence(self):
         self.assertIn("lab 60 is not on your desk", self.course("serve", code=1).stderr)

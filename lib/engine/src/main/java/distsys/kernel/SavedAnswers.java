@@ -36,7 +36,7 @@ public final class SavedAnswers {
         String base = earlier.answer(), copy = name + "On" + base;
         String source = Evaluation.jshell().types().filter(one -> one.name().equals(name)).map(Snippet::source).findFirst()
                 .orElseThrow(() -> error(name + " must be a top-level class of a cell."));
-        define(base, EarlierAnswer.withoutClashes(saved, source),
+        define(base, EarlierAnswer.withoutClashes(saved, base, source),
                 "Your saved " + base + " does not compile here. Move the helpers and imports that it needs into its cell, "
                 + "and run the check of " + earlier.title() + " again.");
         Class<?> rebased = define(copy, EarlierAnswer.renamed(EarlierAnswer.renamed(source, name, copy), standIn.getSimpleName(), base),

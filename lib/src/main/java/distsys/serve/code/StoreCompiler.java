@@ -65,16 +65,16 @@ public final class StoreCompiler {
         }
         List<String> ancestry = cells.ancestry(store);
         if (!ancestry.getLast().equals(STAND_IN) || ancestry.contains(RAFT)) return new Compiled(of(cells, store), "");
+        String stores = ancestry.subList(0, ancestry.size() - 1).stream().map(cells::text).collect(Collectors.joining("\n"));
         String origin = "";
         if (!cells.nodes().contains(RAFT)) {
             String saved = EarlierAnswer.source(progress, "46-raft-persistence");
             if (saved.isEmpty()) return new Compiled(of(cells, store), "No MyRaft has passed part C of lab 46 yet.");
-            cells.add(saved, "your saved MyRaft");
+            cells.add(EarlierAnswer.withoutClashes(saved, RAFT, stores), "your saved MyRaft");
             origin = "MyRaft is the last version that passed part C of lab 46.";
         }
         String lowest = ancestry.get(ancestry.size() - 2);
-        String stores = ancestry.subList(0, ancestry.size() - 1).stream().map(cells::text).collect(Collectors.joining("\n"));
-        cells.replace(RAFT, EarlierAnswer.withoutClashes(cells.text(RAFT), stores));
+        cells.replace(RAFT, EarlierAnswer.withoutClashes(cells.text(RAFT), RAFT, stores));
         cells.replace(lowest, EarlierAnswer.renamed(cells.text(lowest), STAND_IN, RAFT));
         Program program = of(cells, store);
         Class<?> moved = new LoadedProgram(program, false).store();

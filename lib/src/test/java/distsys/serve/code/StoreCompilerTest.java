@@ -41,6 +41,12 @@ class StoreCompilerTest {
         refuses(Stores.edited(Stores.store(), "Answer carryOut", "void save() {}\nAnswer carryOut"), "Rename the method save");
     }
 
+    @Test void aTypeBesideTheSavedRaftHidesNoCall() throws IOException {
+        String raft = "record Put() {}\n" + Stores.edited(Stores.raft(), "return 0;", "return new Put() == null ? 1 : 0;");
+        Progress.at(place).passed("46-raft-persistence", List.of("idle"), raft);
+        assertTrue(describe(Stores.store()).startsWith("MyStore on your MyRaft."));
+    }
+
     @Test void takesOnlyTheVariablesThatTheStoreUses() throws IOException {
         String store = Stores.edited(Stores.store(), "getOrDefault(key, \"\"));", "getOrDefault(key, NONE)); // \"not written yet\"");
         assertTrue(describe("String NONE = \"\";\nvar text = \"\";\nString key = text;\n" + store).startsWith("MyStore"));

@@ -31,14 +31,17 @@ public final class EarlierAnswer {
     /**
      * The earlier answer, with a prefix on each of its types that would hide one which the later class imports.
      * A Raft may well call a message {@code Append}, which is also one of the store's calls.
+     *
+     * @param answer the earlier answer's class, which keeps its name
      */
-    public static String withoutClashes(String earlier, String later) {
+    public static String withoutClashes(String earlier, String answer, String later) {
         String result = earlier;
         String code = CellSources.code(later);
         String declarations = CellSources.code(earlier);
         for (Matcher found = Pattern.compile(TYPE + "([A-Z]\\w*)").matcher(declarations); found.find(); ) {
             int depth = declarations.chars().limit(found.start()).map(c -> c == '{' ? 1 : c == '}' ? -1 : 0).sum();
-            if (depth != 1) continue;           // only direct members are inherited
+            // The later class sees top-level types, and inherits direct members.
+            if (depth > 1 || found.group(1).equals(answer)) continue;
             String name = "\\b" + found.group(1) + "\\b";
             boolean isImported = Pattern.compile("(?<!\\.)" + name).matcher(code).find()
                     && !Pattern.compile(TYPE + name).matcher(code).find();

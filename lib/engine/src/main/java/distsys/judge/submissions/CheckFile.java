@@ -9,6 +9,7 @@ import distsys.judge.grade.Report;
 import distsys.judge.grade.Verdict;
 import distsys.model.Steps;
 import distsys.run.CellSources;
+import distsys.run.Imports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -80,18 +82,25 @@ public final class CheckFile {
         // A file gets the imports of the exercise that it answers, which it may not have said itself.
         var answering = new Work(work.cells(), Map.of(exercise.id(), name), "", work.files());
         String outer = name.split("\\.")[0];
-        List<Replay.Piece> pieces = Definitions.pieces(work.cells()), members = Replay.members(pieces, outer);
-        boolean isFromThePaper = members.stream().filter(piece -> piece.declares().contains(outer))
+        List<Replay.Piece> pieces = Definitions.pieces(work.cells());
+        boolean isFromThePaper = Replay.members(pieces, outer).stream().filter(piece -> piece.declares().contains(outer))
                 .anyMatch(piece -> FROM_THE_PAPER.matcher(CellSources.code(piece.source())).find());
-        // A notebook's own check saves its whole cell, which may have variables too.
-        String source = !work.files() ? "" : Stream.concat(pieces.stream().filter(Replay.Piece::imports), members.stream())
-                .map(piece -> piece.source().strip()).distinct().collect(Collectors.joining("\n"));
+        // A notebook's own check saves its cell, and later labs know the class only by its usual name.
+        String source = work.files() && name.equals(exercise.answer()) ? asCell(pieces, name) : "";
         return Grader.visible(exercise, () -> {
             if (!work.problem().isEmpty()) throw LearnersFault.unusable(work.problem());
             try (var _ = Steps.scope(Steps.HANDLER_BUDGET)) {
                 return Definitions.of(answering).named(name);
             }
         }, source, isFromThePaper);
+    }
+
+    /** The class and all that it needs, but for the imports that every cell has. */
+    private static String asCell(List<Replay.Piece> pieces, String name) {
+        List<Replay.Part> parts = Replay.of(pieces, name);
+        return IntStream.range(0, pieces.size()).filter(at -> parts.get(at) == Replay.Part.WHOLE)
+                .mapToObj(at -> pieces.get(at).ownText()).filter(text -> !Imports.lines().contains(text))
+                .distinct().collect(Collectors.joining("\n"));
     }
 
     /** A class of a project may need the others of it; a file that lies anywhere stands for itself. */

@@ -107,7 +107,7 @@ final class Mentions extends TreeScanner<Void, Void> {
                 if (form != Form.EXPRESSION) parts.forEach(this::declare);
                 scan(unit.getTypeDecls(), null);
             }
-        } catch (IOException | RuntimeException unreadable) {
+        } catch (IOException | RuntimeException | StackOverflowError unreadable) {
             return false;
         }
         return true;

@@ -24,6 +24,14 @@ final class Replay {
      */
     record Piece(int cell, String source, Mentions mentions) {
 
+        /** The exercise's text, which {@code ./course answer} writes in front of the class; and the marks of a reference answer. */
+        private static final Pattern OURS = Pattern.compile("(?m)^(?:///|\\s*// (?:BEGIN|END) SOLUTION).*\\R?");
+
+        /** Its source without the comments that the course has put there. */
+        String ownText() {
+            return OURS.matcher(source).replaceAll("").strip();
+        }
+
         Set<String> declares() {
             return mentions.declared();
         }

@@ -29,8 +29,6 @@ public final class Texts {
 
     private static final int WRONG_USE = 64;
     private static final Pattern CELL = Pattern.compile("(?m)^// %%(.*)$"), SOLUTION = Pattern.compile("// BEGIN SOLUTION");
-    /** The exercise's text, which {@code ./course answer} writes in front of the class; and the marks of a reference answer. */
-    private static final Pattern OURS = Pattern.compile("(?m)^(?:///|\\s*// (?:BEGIN|END) SOLUTION).*\\R?");
     private static final String FILE = "Answer.java";
 
     private final Path out;
@@ -132,6 +130,6 @@ public final class Texts {
 
     private static String text(List<Replay.Piece> pieces, boolean types) {
         return pieces.stream().filter(p -> p.mentions().isType() == types)
-                .map(p -> OURS.matcher(p.source()).replaceAll("").strip() + "\n").collect(Collectors.joining("\n"));
+                .map(p -> p.ownText() + "\n").collect(Collectors.joining("\n"));
     }
 }
