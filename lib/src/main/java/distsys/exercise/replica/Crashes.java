@@ -202,7 +202,7 @@ final class Crashes {
             String text = play.pass(150).ask(old);
             if (Claims.notEndless(play.pass(100).seen()).isRefused(text)) return;
         }
-        String detail = ("%2$s has replaced %3$s as the leader, and at %4$s %1$s answered %2$s in the new term. Then %1$s restarted, and "
+        String detail = ("%2$s replaced %3$s as the leader, and at %4$s %1$s answered %2$s in the new term. Then %1$s restarted, and "
                 + "could reach only %3$s. A restarted server must know its latest term, so %1$s should have told %3$s. But after 2 s, "
                 + "%3$s still keeps the client waiting.").formatted("n" + follower, "n" + next, "n" + old, Claims.at(answer));
         Violation untold = Claims.missing("old-leader-not-told", "An old leader is not told of a later term.", detail, play, back,

@@ -36,7 +36,7 @@ final class ReportText {
             Finding f = row.finding();
             boolean isTested = !f.isIdle();
             out.append(isTested ? mark(f.verdict()) : "○      ").append("  ").append(f.earned()).append('/').append(f.points()).append("  ")
-                    .append(f.sentence()).append("  (").append(f.kind().word()).append(", ").append(runs(f)).append(")\n");
+                    .append(f.sentence()).append("  (").append(f.kind().word()).append(", ").append(runs(row)).append(")\n");
             for (String remark : List.of(isTested ? report.remark(f) : "Not tested yet, so no points: " + row.detail(), row.expectation())) {
                 if (!remark.isEmpty() && !isUnrepeatable) out.append("             ").append(remark).append('\n');
             }
@@ -107,9 +107,9 @@ final class ReportText {
         };
     }
 
-    static String runs(Finding f) {
-        return f.runs() == 0 ? "not run" : f.failed() == 0 || f.isIdle() ? f.runs() + " runs"
-                : "fails in " + f.failed() + " of " + f.runs() + " runs";
+    private static String runs(Row row) {
+        Finding f = row.finding();
+        return f.runs() == 0 ? "not run" : f.failed() == 0 || f.isIdle() ? f.runs() + " runs" : row.runs();
     }
 
     static String shortest(Finding f) {

@@ -37,15 +37,16 @@ final class StepContrast {
             return "It saves its state, and syncs, before it sends.";
         }
         var sentences = new ArrayList<String>();
-        output("send", sent(right), sent(wrong)).ifPresent(sentences::add);
+        boolean crashes = isCutShort || wrong.getLast().kind() == Kind.CRASH;
+        // A crash, not the code, may have cut one run's broadcast shorter than the other's.
+        output("send", sent(crashes ? unlike(wrong, right) : right),
+                sent(crashes ? unlike(right, wrong) : wrong)).ifPresent(sentences::add);
         if (syncs(right) && !syncs(wrong)) {
             sentences.add("It saves its state, and syncs.");
         } else if (syncsFirst(right) && !syncsFirst(wrong)) {
             sentences.add("It syncs before it sends.");
         }
-        if (isCutShort || wrong.getLast().kind() == Kind.CRASH) {
-            return String.join(" ", sentences);         // a crashed node has no fields
-        }
+        if (crashes) return String.join(" ", sentences);        // a crashed node has no fields
         Map<String, String> after = original.state(step.node(), right.getLast().seq());
         Map<String, String> instead = changed.state(step.node(), wrong.getLast().seq());
         List<String> fields = new TreeSet<>(after.keySet()).stream()
@@ -109,6 +110,14 @@ final class StepContrast {
                 .takeWhile(e -> e.seq() == step.seq()
                         || e.time() == step.time() && !e.kind().runsHandler())
                 .filter(e -> step.node().equals(e.node())).toList();
+    }
+
+    /** The sends of messages that the others do not send to anyone. */
+    private static List<Event> unlike(List<Event> others, List<Event> effects) {
+        List<String> known = others.stream().filter(e -> e.kind() == Kind.SEND)
+                .map(Event::payload).toList();
+        return effects.stream().filter(e -> e.kind() == Kind.SEND && !known.contains(e.payload()))
+                .toList();
     }
 
     /** Each message once, with all its receivers. */

@@ -52,6 +52,25 @@ class StepContrastTest {
                 StepContrast.of(asked(voting), voting, silent, Set.of()));
     }
 
+    @Test void aBroadcastThatACrashCutsShortIsNoDifference() {
+        Trace original = announcing(true), changed = announcing(false);
+        assertEquals("It saves its state, and syncs.",
+                StepContrast.of(asked(original), original, changed, Set.of()));
+    }
+
+    /** The node that is asked has time for two effects: both sends, or a sync and one send. */
+    private static Trace announcing(boolean syncs) {
+        return cluster(3, () -> new Voter(syncs) {
+            @Override protected void receive(NodeId from, String message) {
+                if (!message.equals("ask")) return;
+                disk().write("term", 1);
+                if (syncs) disk().sync();
+                broadcast("vote for me");
+                disk().sync();
+            }
+        }).fault(new Fault.CrashInside(ms(0), ms(500), 0, 2)).run().trace();
+    }
+
     private static Event asked(Trace trace) {
         return trace.ofKind(Kind.DELIVER).getFirst();
     }
