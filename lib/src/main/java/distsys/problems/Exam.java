@@ -28,6 +28,8 @@ final class Exam {
     private static final double ARGUED_SHARE = 0.4;
     /** For something random that should meet a condition, which may be impossible. */
     private static final int MOST_DRAWS = 60;
+    /** A marker can look through this many right orders at a glance. */
+    private static final int FEW_ORDERS = 16;
     private static final int WRONG_USE = 64;
 
     /** A place on the paper. The versions take its forms in turn. */
@@ -189,10 +191,10 @@ final class Exam {
         return best;
     }
 
-    /** Worst is a repeat, then more right orders than a key prints, then repeated answers. */
+    /** Worst is a repeat, then many right orders, then repeated answers. */
     private static int flaws(Problem problem, List<Problem> others) {
         if (others.stream().anyMatch(other -> other.text().equals(problem.text()))) return 3;
-        if (mostOrders(problem) > Ordering.MOST_PRINTED) return 2;
+        if (mostOrders(problem) > FEW_ORDERS) return 2;
         return others.stream().anyMatch(other -> answers(other).equals(answers(problem))) ? 1 : 0;
     }
 

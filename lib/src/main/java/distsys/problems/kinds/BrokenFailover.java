@@ -35,7 +35,7 @@ public final class BrokenFailover implements Generator<BrokenFailover.Instance> 
     private static final List<String> WRITES = List.of("A", "B", "C", "D", "E");
     private static final String PROTOCOL = "{old} is the primary of epoch 1, and acknowledges a write as soon as one backup stores it. "
             + "To replace {old}, a controller fences both backups: each adopts epoch 2, refuses {old} from then on, and replies with "
-            + "its log’s length. The one that reported the longer log is promoted.";
+            + "its log’s length. Once both have replied, the one that reported the longer log is promoted.";
 
     private final FailoverChange change;
 

@@ -83,8 +83,8 @@ public final class BrokenRaft implements Generator<BrokenRaft.Instance> {
     @Override public Optional<Problem> pose(Instance instance) {
         List<TermLog> logs = instance.logs();
         Ordering run = RaftOrdering.of(
-                "Build a run with two elections in which a committed entry is lost: the first leader commits it, "
-                        + "and the second wins without it.",
+                "Build a run with exactly two elections. The first leader must commit an entry, "
+                        + "and the second must win without that entry.",
                 instance.steps(), RaftStep::label, steps -> new FlawedRaftRun(flaw, logs, steps).verdict(),
                 example -> "Any order works if " + flaw.condition + ".\n" + new FlawedRaftRun(flaw, logs, example).trace());
         run.drawing(instance.steps(), steps -> TermLog.rows(new FlawedRaftRun(flaw, logs, steps).logs(), TermLog::server));

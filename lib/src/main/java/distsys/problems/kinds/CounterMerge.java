@@ -89,7 +89,8 @@ public final class CounterMerge implements Generator<CounterMerge.Instance> {
                 .positions(at -> "The %s number is all that %s has %s, as far as B knows. Count each update once, without its sign."
                         .formatted(PLACES.get(at), SERVERS.get(at), verb))
                 .explained("Follow the arrows from left to right, and keep the greater of each total.",
-                        "B’s copy of " + name + " is " + trace + ". An update counts only if arrows lead from it to B.");
+                        "B’s copy of " + name + " is " + trace
+                                + ". Another server’s update counts only if arrows lead from it to B.");
     }
 
     private static List<Long> totals(GCounter half) {

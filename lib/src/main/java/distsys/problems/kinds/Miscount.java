@@ -29,7 +29,7 @@ public final class Miscount implements Generator<Miscount.Instance> {
                 "an extra %d is counted because a total reaches a server that already includes some of it"),
         OVERWRITE("in a merge, every received total except 0 overwrites the stored one, even the receiver’s own",
                 "an old total arrives after a newer one, and wipes out the addition of %d"),
-        SIGNED("there are no separate totals for subtractions, so a subtraction lowers the server’s total of additions",
+        SIGNED("there are no separate totals for subtractions, so a subtraction lowers the server’s total of additions, even below 0",
                 "an old total beats the lowered one in a merge, and undoes the subtraction of %d");
 
         /** The damage has a place for the size of the error. */
@@ -104,9 +104,9 @@ public final class Miscount implements Generator<Miscount.Instance> {
         String question = "Build a run after which X shows %d, whereas a correct counter would show %d at X."
                 .formatted(instance.shown(), instance.sum());
         return Optional.of(new Problem()
-                .tell("Servers X, Y and Z share a flawed counter, starting from 0. A state that is sent is merged immediately.")
+                .tell("Servers X, Y and Z share a flawed counter. A state that is sent is merged immediately.")
                 .tell("Normally, a state has each server’s total of additions and its total of subtractions. A merge "
-                        + "keeps the greater of each total. A server shows the additions minus the subtractions.")
+                        + "keeps the greater of each total. A server shows the additions minus the subtractions. All totals start at 0.")
                 .tell("The flaw: " + instance.rule().flaw + ".")
                 .ask(DeadEndJudge.ordering(question, instance.steps(), step -> step.label(SERVERS),
                         run -> instance.isSolvedBy(run) ? Verdict.SOLVED : Verdict.OPEN,

@@ -9,7 +9,7 @@ import java.util.SequencedMap;
 final class RetryServer {
 
     enum Flaw {
-        TABLE_IN_MEMORY("this server keeps the table only in memory, so a crash empties it",
+        TABLE_IN_MEMORY("this server syncs only the number, so a crash empties the table",
                 "A duplicate runs again if the crash comes between it and its first copy."),
         NUMBER_IN_MEMORY("this server syncs only the table, so a crash resets the number to its initial value",
                 "The crash undoes all earlier calls, and the table keeps their duplicates from running."),

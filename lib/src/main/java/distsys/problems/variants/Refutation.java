@@ -200,11 +200,12 @@ final class Refutation {
                         "A belief never falls in rank, so no late copy brings the suspicion back."),
                 search(() -> new Watcher(BLOCK - 1), SavingRarely::new)
                         .or(pastTen(SavingRarely::new)),
-                pastTen(NotJumping::new).and(pastTen(SavingOnlyAtRestart::new)));
+                search(() -> new Watcher(BLOCK - 1), NotJumping::new)
+                        .and(pastTen(SavingOnlyAtRestart::new)));
     }
 
     /**
-     * It takes three suspicions to get from 9 to “suspect, 11”, which a restart at 10 would miss.
+     * It takes three suspicions to reach “suspect, 11”, which X cannot refute if it restarts at 10.
      * That leaves room for only one watcher.
      */
     private static VariantSearch pastTen(Supplier<Member> member) {

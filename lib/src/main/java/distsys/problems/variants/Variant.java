@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
  * @param rubric    three things that any right answer shows, whichever run or argument it gives
  * @param changed   searches the changed protocol
  * @param control   the same search of a neighbour with the opposite verdict: the baseline, or, for
- *                  a safe change, similar ones that are not
+ *                  a safe change, similar changes that are unsafe
  */
 record Variant(String id, Baseline baseline, String change, String harm, String reasoning,
                List<String> rubric, VariantSearch changed, VariantSearch control)

@@ -166,7 +166,8 @@ final class WaitedTimestamps {
                 "The commit wait slows every commit. A colleague replaces rule 2: just after a "
                         + "transaction begins, the client reads its own clock and takes latest as "
                         + "the timestamp, which it later sends with its request to commit. Rule 3 "
-                        + "stays, but after a long transaction the server need not wait at all.",
+                        + "is unchanged. The colleague hopes that after a long transaction, the "
+                        + "server’s earliest will already have passed the timestamp.",
                 "Suppose that T1 ends before T2 begins. T1’s server sent the receipt only when "
                         + "its earliest was greater than T1’s timestamp, so the true time had "
                         + "passed that timestamp when T1 ended, no matter who chose it or how "

@@ -44,8 +44,8 @@ public final class Argued extends Part {
     }
 
     @Override String partialCredit() {
-        return "For a proposed change, the right verdict with an incomplete run or argument earns "
-                + "some points, but a verdict alone earns none.";
+        return "For a proposed change, the right verdict with an incomplete run or argument can "
+                + "earn some points, but a verdict alone earns none.";
     }
 
     @Override int weight() {

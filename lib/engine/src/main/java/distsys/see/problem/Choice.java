@@ -66,8 +66,8 @@ public final class Choice extends Part {
     }
 
     @Override String partialCredit() {
-        return isSingle ? "" : "If a part says “Choose all that apply”, you earn half if just one box is wrong, unless you tick every "
-                + "option, no box, or “None of them”.";
+        return isSingle ? "" : "If a part says “Choose all that apply”, you earn half if ticking or clearing one box makes your "
+                + "answer right. You earn no such half if you tick nothing, tick “None of them”, or tick all the other boxes.";
     }
 
     @Override void describe(ObjectNode part) {

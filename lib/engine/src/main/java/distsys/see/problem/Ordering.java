@@ -15,11 +15,8 @@ import java.util.stream.Stream;
 /** A question that is answered by building a run or a history from given steps, each used at most once. Every right order is accepted. */
 public final class Ordering extends Part {
 
-    /** A printed key has a column for each right order, up to this many. */
-    public static final int MOST_PRINTED = 16;
-
     private static final int MOST_STEPS = 7;
-    /** A sentence lists all right orders if there are no more than this. A printed key has room for more. */
+    /** A sentence lists all right orders if there are no more than this. A printed key has all of them. */
     private static final int MOST_LISTED = 3;
 
     /** What the steps so far amount to. */
@@ -122,6 +119,10 @@ public final class Ordering extends Part {
 
     @Override String instruction() {
         return answer().size() < steps.size() ? "Number the steps that you need, each at most once." : "Number all the steps, in order.";
+    }
+
+    @Override String partialCredit() {
+        return "If you number steps, extra steps after the goal is reached cost nothing, provided that they can happen.";
     }
 
     @Override int weight() {

@@ -5,6 +5,7 @@ import static distsys.see.text.Markup.xml;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 
 /**
@@ -14,6 +15,8 @@ import java.util.stream.IntStream;
 final class PaperProblem {
 
     private static final int LINES_TO_ARGUE = 13;
+    /** As many right orders as fit across a page, beside the steps. */
+    private static final int MOST_COLUMNS = 20;
     private static final String INDENTED = "margin:2px 0 8px 22px";
 
     private PaperProblem() {}
@@ -77,21 +80,27 @@ final class PaperProblem {
     private static String orders(Ordering part) {
         List<List<Integer>> all = part.solutions();
         String count = all.size() == 1 ? "the only right order"
-                : all.size() <= Ordering.MOST_PRINTED ? "any of these " + all.size() + " columns"
-                : "any of " + all.size() + " orders; here are the first " + Ordering.MOST_PRINTED;
+                : (all.size() == 2 ? "either column" : "any of these " + all.size() + " columns")
+                        + ", and no other order. Our example is the first.";
+        return paragraph("<b>Answer: " + count + "</b>") + all.stream()
+                .gather(Gatherers.windowFixed(MOST_COLUMNS))
+                .map(orders -> table(part.offered(), orders)).collect(Collectors.joining());
+    }
+
+    private static String table(List<String> steps, List<List<Integer>> orders) {
         var table = new StringBuilder(
                 "<table style=\"border-collapse:collapse;" + INDENTED + "\">");
-        for (int step = 0; step < part.offered().size(); step++) {
+        for (int step = 0; step < steps.size(); step++) {
             table.append("<tr>");
-            for (List<Integer> order : all.stream().limit(Ordering.MOST_PRINTED).toList()) {
+            for (List<Integer> order : orders) {
                 table.append("<td style=\"padding:0 5px;border-inline:1px solid #bbb\">")
                         .append(order.contains(step) ? order.indexOf(step) + 1 : "–")
                         .append("</td>");
             }
-            table.append("<td style=\"padding-left:8px\">" + xml(part.offered().get(step)))
+            table.append("<td style=\"padding-left:8px\">" + xml(steps.get(step)))
                     .append("</td></tr>");
         }
-        return paragraph("<b>Answer: " + count + "</b>") + table + "</table>";
+        return table + "</table>";
     }
 
     private static String rubric(Argued part, int points) {

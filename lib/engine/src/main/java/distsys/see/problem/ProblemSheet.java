@@ -15,16 +15,16 @@ public record ProblemSheet(String title, int minutes, List<Entry> entries) {
 
     private static final String RULES = """
             <p>You have %d minutes for %d points. Each problem stands alone. A part earns its points if it is wholly right, and otherwise
-            none. %s</p>
+            none.%s
             """;
     private static final String MARKING = """
-            <p><b>For markers.</b> A part that follows correctly from the student's earlier wrong answer earns its points. Possible steps
-            after the end of a right order cost nothing. For a proposed change, a wrong verdict earns nothing, and so does a verdict alone.
-            With the right verdict, stated or clearly implied, use the first of these rules that applies. A run or an argument that is
-            right and complete earns all points, even if it is unlike ours. A run, finished or not, earns 1 point in all if it cannot
-            happen or could not go on to break the guarantee, unless correcting one number or one step repairs it. Mark any other run or
-            argument by the list under “A full answer shows this”. An item earns its points if the answer states or clearly implies it,
-            1 point if it is there with a gap or a flaw, and otherwise nothing.</p>
+            <p><b>To mark a proposed change,</b> use the first of these rules that applies. A verdict may be stated or clearly implied.</p>
+            <ol><li>A wrong verdict, or a verdict alone, earns nothing.</li>
+            <li>A run or an argument that is right and complete earns all points, even if it is unlike ours.</li>
+            <li>Mark any other answer by the list under “A full answer shows this”. An item earns its points if the answer states or
+            clearly implies it, 1 point if it is there with a gap or a flaw, and otherwise nothing. But a run that cannot happen, or
+            could not go on to break the guarantee, earns at most 1 point in all, unless correcting one number or one step repairs
+            it.</li></ol>
             """;
 
     /** @param kind its id, or that of a proposed change. Only the key shows it, where tools/course/teaching/exam.py reads it */
@@ -44,9 +44,9 @@ public record ProblemSheet(String title, int minutes, List<Entry> entries) {
     /** It names only the exceptions that this paper needs. */
     private String rules() {
         String exceptions = entries.stream().flatMap(entry -> entry.problem().parts().stream()).map(Part::partialCredit)
-                .filter(rule -> !rule.isEmpty()).distinct().collect(Collectors.joining(" "));
+                .filter(rule -> !rule.isEmpty()).distinct().map(rule -> "<li>" + xml(rule) + "</li>").collect(Collectors.joining());
         return RULES.formatted(minutes, entries.stream().mapToInt(Entry::points).sum(),
-                exceptions.isEmpty() ? "" : "These are the only exceptions. " + xml(exceptions));
+                exceptions.isEmpty() ? "</p>" : " The only exceptions are these:</p><ul>" + exceptions + "</ul>");
     }
 
     private String body(String heading, String note, boolean isKey) {

@@ -56,7 +56,10 @@ public record PrintedRun(List<Line> lines, String ending, String svg) {
                 + entry.remark()).strip();
     }
 
-    /** A run may depend on a message that never arrives. The last steps' have had no time to. */
+    /**
+     * A run may depend on a message that never arrives. Those sent in the last steps have had no
+     * time to arrive.
+     */
     private static String overtaken(FailureStory.Entry entry, FailureStory story) {
         if (story.entries.indexOf(entry) >= story.entries.size() - LAST_STEPS) return "";
         List<Flight> waiting = entry.effects().step.sent.stream().filter(Flight::matters)
