@@ -85,10 +85,11 @@ public final class CapChoice implements Generator<CapChoice.Instance> {
                 .tell("Five servers, S1 to S5, each keep a copy of one register. No server "
                         + "crashes, and a request waits for as long as it needs to.")
                 .tell("The design.", it.design.rules())
-                .tell("The partition.", ("All copies are equal when a lasting partition separates "
-                        + "%s from %s. Within a side, messages arrive, but may be slow. Ann sends "
-                        + "her requests only to %s, and Bob only to %s.").formatted(listed(it.side),
-                                listed(it.sideOf(it.bob)), server(it.ann), server(it.bob)))
+                .tell("The partition.", ("All copies are equal at first. Then a lasting partition "
+                        + "separates %s from %s. Within a side, messages arrive, but may be slow. "
+                        + "Ann sends her requests only to %s, and Bob only to %s.")
+                        .formatted(listed(it.side), listed(it.sideOf(it.bob)), server(it.ann),
+                                server(it.bob)))
                 .ask(responses(it)).ask(stale).ask(guarantees(it)));
     }
 

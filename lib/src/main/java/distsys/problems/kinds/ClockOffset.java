@@ -84,7 +84,7 @@ public final class ClockOffset implements Generator<ClockOffset.Exchange> {
 
     private static Typed range(Exchange exchange) {
         int replied = exchange.replied(), fastest = exchange.fastest(), slowest = exchange.inFlight() - fastest;
-        return Typed.sequence("At that moment, what are the earliest and the latest time that the server’s clock could show, "
+        return Typed.sequence("At that moment, what are the earliest and latest times that the server’s clock could show, "
                         + "in that order?", List.of(replied + fastest, replied + slowest))
                 .explained("Give two times. The reply left at " + replied + ": how fast and how slow can it have been?",
                         "The reply took at least %s ms. So did the request, so the reply took at most %s − %s = %s ms. It left at %s."

@@ -51,9 +51,9 @@ enum FailoverChange {
     COMPARES_FIRST(Goal.LOSS,
             "Normally, the lengths come with those replies. The flaw: the controller collects both lengths first. Then it fences "
                     + "both backups, waits for both replies, and chooses by the earlier reports.",
-            "Any order works if {behind} stores {write} between its report and its fence, and {ahead} is promoted without it. "
-                    + "{behind} reports the shorter log. Still in epoch 1, it accepts {write}, so {old} acknowledges it. The "
-                    + "controller goes by the outdated report, and promotes {ahead}.",
+            "Any order works if both reports precede both fences, {behind} stores {write} between its report and its fence, and "
+                    + "{ahead} is promoted without it. {behind} reports the shorter log. Still in epoch 1, it accepts {write}, so "
+                    + "{old} acknowledges it. The controller goes by the outdated report, and promotes {ahead}.",
             SHIP_AHEAD, SHIP_BEHIND, ASK_AHEAD, ASK_BEHIND, FENCE_AHEAD, FENCE_BEHIND, PROMOTE),
     LOCAL_FILTER(Goal.DUPLICATE,
             "Normally, each log entry includes its request’s ID, so that a retry is recognized. The flaw: a primary keeps the IDs "

@@ -56,7 +56,8 @@ public final class FlpValence implements Generator<FlpValence.Instance> {
         return Optional.of(new Problem()
                 .tell("Processes A, B and C each have an input, 0 or 1, and send it to the other "
                         + "two. Messages may take any time and overtake each other, but each one "
-                        + "arrives unless its receiver crashes. There are no timeouts.")
+                        + "arrives unless its receiver crashes. At most one process crashes, and "
+                        + "there are no timeouts.")
                 .tell("Vote.", "When a process first receives an input, it compares that with its "
                         + "own, votes as the table says, and sends its vote to the other two. It "
                         + "ignores the second input that it receives.")

@@ -170,7 +170,7 @@ public final class GossipRounds implements Generator<GossipRounds.Instance> {
         double missing = tail.missing();
         while (missing >= 1) {
             missing *= pulls ? missing / tail.sites() : 1 / Math.E;
-            left.add(missing < 1 ? "less than one" : String.format(Locale.ROOT, "%,.0f", missing));
+            left.add(missing < 1 ? "less than one" : String.format(Locale.ROOT, missing < 2 ? "%.1f" : "%,.0f", missing));
         }
         return left;
     }

@@ -128,7 +128,7 @@ public final class IsolationResults implements Generator<IsolationResults.Instan
     private static Typed totals(Instance it, List<Outcome> outcomes, Model level, String name) {
         List<Outcome> allowed = outcomes.stream().filter(outcome -> outcome.isAllowedBy(level)).toList();
         Typed part = Typed.set("Under " + name + ", what are all the possible final values of x + y?",
-                allowed.stream().map(Outcome::total).toList());
+                allowed.stream().map(Outcome::total).sorted().toList());
         String rule = ruleOnOverlap(it, level);
         var key = new StringBuilder();
         for (Outcome outcome : outcomes) {

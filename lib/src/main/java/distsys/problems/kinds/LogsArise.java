@@ -77,7 +77,7 @@ public final class LogsArise implements Generator<LogsArise.Instance> {
                 .show(TermLog.figure(instance.goal(), TermLog::server))
                 .tell("Each step is one whole term. A server wins the election, which Raft’s voting rule must allow, and "
                         + "appends to its own log. It may then copy its whole log to one follower, repairing that follower’s log. "
-                        + "Then it crashes and restarts. Use each step at most once.")
+                        + "Then it crashes and restarts.")
                 .ask(run));
     }
 

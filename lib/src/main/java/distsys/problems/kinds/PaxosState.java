@@ -229,8 +229,8 @@ public final class PaxosState implements Generator<PaxosState.Instance> {
                         + ", and a majority can accept it.")
                 .orElse(value.equals(OWN)
                         ? "Any three servers report some value, so " + OWN + " is never proposed."
-                        : "Among any three servers, the highest reported ballot has the other "
-                                + "value, so " + value + " is never proposed again.");
+                        : "Among any three servers, the highest reported ballot does not have "
+                                + value + ", so " + value + " is never proposed again.");
     }
 
     private static List<Integer> holders(PaxosTable table, String value) {

@@ -69,7 +69,8 @@ sealed interface RegisterDesign {
         static final Quorums LOCAL = new Quorums(1, 1, false);
 
         private static final String VERSIONS = "A write’s version is the time at which it reaches "
-                + "its first server, by a perfect clock, and servers keep the newest version. ";
+                + "its first server, by a perfect clock. No two writes get the same version, and "
+                + "servers keep the newest. ";
 
         @Override public String rules() {
             if (equals(LOCAL)) {

@@ -197,8 +197,8 @@ public final class RegisterRead implements Generator<RegisterRead.Instance> {
     }
 
     private static Ordering sequentialOrder(List<Op> ops) {
-        String question = "In a weaker store, " + readsByClient(ops)
-                + ". The bars stay where they are. Build an order that shows this history to be sequentially consistent.";
+        String question = "Now suppose that " + readsByClient(ops)
+                + ". Each client’s operations keep their order. Build an order that shows this history to be sequentially consistent.";
         Op read = ops.stream().filter(op -> !op.isWrite).findFirst().orElseThrow();
         String place = read.value == 0 ? "before every write" : "after the write of " + read.value + ", with no other write in between";
         return Ordering.of(question, ops, Op::toString, order -> judge(ops, order),

@@ -76,7 +76,7 @@ public final class SiblingRun implements Generator<SiblingRun.Instance> {
 
         Ordering ordering() {
             String name = SERVERS.get(it.target);
-            return new Ordering("Build a run after which " + name + " holds exactly these two siblings. Use each step at most once.",
+            return new Ordering("Build a run after which " + name + " holds exactly these two siblings.",
                     it.steps.stream().map(Step::toString).toList(), new DeadEndJudge(it.steps.size(), this::rules, this::cause),
                     "Any order works if it creates both siblings and brings them to " + name + ". " + example());
         }

@@ -99,8 +99,9 @@ public final class SloppyRun implements Generator<SloppyRun.Instance> {
         List<String> written = run.getFirst().servers;
         List<String> met = run.get(1).servers.stream().filter(written::contains).toList();
         return "Any order works if the write reaches at least " + it.w + " servers, the first read meets one of them, and the second "
-                + "avoids both them and any repaired replica. Here, " + inWords(written) + " store the new value, and Bob gets it from "
-                + inWords(met) + ". But " + inWords(run.getLast().servers) + " still lack it. Substitutes allow this although R + W > N.";
+                + "avoids all of them and every repaired replica. Here, " + inWords(written) + " store the new value, and Bob gets it "
+                + "from " + inWords(met) + ". But " + inWords(run.getLast().servers)
+                + " still lack it. Substitutes allow this although R + W > N.";
     }
 
     private static Verdict judge(Instance it, List<Request> run, boolean repairs) {

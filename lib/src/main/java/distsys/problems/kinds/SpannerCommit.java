@@ -119,8 +119,8 @@ public final class SpannerCommit implements Generator<SpannerCommit.Instance> {
 
     private static Typed overtaking(Instance it, long s) {
         long low = it.earliest + shortWait(it, s), high = low + 2L * it.epsilon;
-        return Typed.number("Normally, A replies after its commit wait. The flaw: it replies " + it.shortcut.words
-                        + ". T2 then begins in an idle group D, whose TrueTime is correct. "
+        return Typed.number("Normally, A replies after its commit wait. Suppose instead that it replies " + it.shortcut.words
+                        + ". At that very instant, T2 begins and asks to commit in an idle group D, whose TrueTime is correct. "
                         + "What is the lowest commit timestamp that T2 could get?", low)
                 .mistake(high, "That is A’s latest when it replies. D has its own clock, and its latest may be lower.")
                 .mistake(s + 1, "D has not heard of s. Only a full commit wait would force its timestamp above s.")

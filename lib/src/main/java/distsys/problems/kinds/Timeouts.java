@@ -30,7 +30,7 @@ public final class Timeouts implements Generator<Timeouts.Instance> {
 
     private static final int PERIOD = 10, LAST_BEAT = 80, END = LAST_BEAT + PERIOD;
     /** Closer arrivals would have overlapping labels. */
-    private static final int SHORTEST_GAP = 7;
+    private static final int SHORTEST_GAP = 8;
 
     /** Times are in milliseconds. A heartbeat that is not lost arrives before the next is sent. */
     record Instance(List<Integer> arrivals, int crash, int timeout, int replicas, int writeQuorum) {

@@ -142,8 +142,7 @@ final class DurableStamps {
                         + "no event. Fewer than 100 events go unsaved, but a single receipt can "
                         + "raise the counter by any amount. If the process crashes before its next "
                         + "sync, adding 100 does not make up for that jump. (In the run, "
-                        + "mustExceed is the largest stamp of an earlier event; the protocol does "
-                        + "not use it.)",
+                        + "only our check of the guarantee uses mustExceed.)",
                 List.of("A receipt makes a counter jump, so that it gets more than 100 ahead of "
                                 + "the saved value.",
                         "That process crashes before its next sync, and restarts with a lower "

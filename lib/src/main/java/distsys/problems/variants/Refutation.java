@@ -170,7 +170,8 @@ final class Refutation {
                 "Adding 1 is enough only as long as no update carries a number above X’s own. "
                         + "Now A moves to incarnation 1 while X, which has not received "
                         + "“suspect, 0”, is still in incarnation 0. So X answers “suspect, 1” with "
-                        + "“alive, 1”, which ranks lower.",
+                        + "“alive, 1”, which ranks lower. (The run leaves out the pings that time "
+                        + "out.)",
                 List.of("A node clears a suspicion after an ack, and so gets ahead of X’s number, "
                                 + "because X has not received that suspicion.",
                         "A new suspicion carries the higher number, and reaches X.",

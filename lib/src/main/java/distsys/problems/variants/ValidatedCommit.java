@@ -196,7 +196,9 @@ final class ValidatedCommit {
                         + "y. Bob writes y, and is spared test (b), since the report has not "
                         + "committed yet. The report commits by rule 3. Bob missed Ann’s x, so he "
                         + "comes before her. The report saw her x, so it comes after her. But it "
-                        + "missed Bob’s y, so it comes before him, which closes the cycle.",
+                        + "missed Bob’s y, so it comes before him, which closes the cycle. (In "
+                        + "the run, a transaction begins and reads when the database receives its "
+                        + "Begin. Its client does not wait for the replies.)",
                 List.of("A transaction T commits although a key that it read has changed, because "
                                 + "no transaction that has committed since T began has read a key "
                                 + "that T writes.",

@@ -67,7 +67,8 @@ public final class Choice extends Part {
 
     @Override String partialCredit() {
         return isSingle ? "" : "If a part says “Choose all that apply”, you earn half if ticking or clearing one box makes your "
-                + "answer right. You earn no such half if you tick nothing, tick “None of them”, or tick all the other boxes.";
+                + "answer right. But you earn no half if you tick nothing, if you tick “None of them”, or if you tick "
+                + "every box except “None of them”.";
     }
 
     @Override void describe(ObjectNode part) {

@@ -118,11 +118,17 @@ public final class Ordering extends Part {
     }
 
     @Override String instruction() {
-        return answer().size() < steps.size() ? "Number the steps that you need, each at most once." : "Number all the steps, in order.";
+        return hasSpareSteps() ? "Number the steps that you need, each at most once." : "Number all the steps, in order.";
+    }
+
+    /** Whether some right order leaves a step out. */
+    boolean hasSpareSteps() {
+        return answer().size() < steps.size();
     }
 
     @Override String partialCredit() {
-        return "If you number steps, extra steps after the goal is reached cost nothing, provided that they can happen.";
+        return !hasSpareSteps() ? "" : "If a part says “Number the steps that you need”, your run ends as soon as it reaches the goal. "
+                + "Any later steps are ignored.";
     }
 
     @Override int weight() {

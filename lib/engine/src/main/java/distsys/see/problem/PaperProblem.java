@@ -79,10 +79,11 @@ final class PaperProblem {
     /** As a student fills it in, so that a marker only has to find a column that matches. */
     private static String orders(Ordering part) {
         List<List<Integer>> all = part.solutions();
-        String count = all.size() == 1 ? "the only right order"
-                : (all.size() == 2 ? "either column" : "any of these " + all.size() + " columns")
-                        + ", and no other order. Our example is the first.";
-        return paragraph("<b>Answer: " + count + "</b>") + all.stream()
+        String count = all.size() == 1 ? "this order"
+                : all.size() == 2 ? "either column" : "any of these " + all.size() + " columns";
+        String spare = part.hasSpareSteps()
+                ? " A dash stands for a blank, or for a number above the column’s last." : "";
+        return paragraph("<b>Answer: " + count + ", and no other.</b>" + spare) + all.stream()
                 .gather(Gatherers.windowFixed(MOST_COLUMNS))
                 .map(orders -> table(part.offered(), orders)).collect(Collectors.joining());
     }

@@ -23,8 +23,8 @@ public record ProblemSheet(String title, int minutes, List<Entry> entries) {
             <li>A run or an argument that is right and complete earns all points, even if it is unlike ours.</li>
             <li>Mark any other answer by the list under “A full answer shows this”. An item earns its points if the answer states or
             clearly implies it, 1 point if it is there with a gap or a flaw, and otherwise nothing. But a run that cannot happen, or
-            could not go on to break the guarantee, earns at most 1 point in all, unless correcting one number or one step repairs
-            it.</li></ol>
+            could not go on to break the guarantee, earns at most 1 point in all. If correcting one number or one step repairs it,
+            mark the repaired run instead, and take off 2 points, down to a minimum of 1.</li></ol>
             """;
 
     /** @param kind its id, or that of a proposed change. Only the key shows it, where tools/course/teaching/exam.py reads it */
