@@ -34,12 +34,12 @@ enum FailoverChange {
                     + "reports the shorter log, so {ahead} wins. Back in epoch 1, {behind} accepts {write}, so {old} acknowledges it.",
             SHIP_AHEAD, SHIP_BEHIND, FENCE_AHEAD, FENCE_BEHIND, RESTART, PROMOTE),
     LATE_LEASE(Goal.STALE_READ,
-            "Normally, a primary answers reads only during a 10-second lease. The flaw: it counts from the grant’s arrival, not from "
-                    + "when it asked. The controller has just granted {old}’s request for a lease; the grant is in flight. "
+            "Normally, a primary answers reads only during a 10-second lease. The flaw: {old} counts from the grant’s arrival, not "
+                    + "from when it asked. The controller has just granted {old}’s request for a lease; the grant is in flight. "
                     + "The controller won’t fail over for 10 seconds. Clocks are exact, and only waiting takes time.",
-            "Any order works if the grant arrives after a wait, the failover follows both waits, and Ann reads after {write} is "
-                    + "acknowledged, before {old} hears of epoch 2. Say the grant arrives at second 4. Then {old} answers reads "
-                    + "until second 14, but is replaced at second 12.",
+            "Any order works if the grant arrives after a wait, the failover follows both waits, and Ann reads after the grant arrives "
+                    + "and {write} is acknowledged, before {old} hears of epoch 2. Say the grant arrives at second 4. Then {old} "
+                    + "answers reads until second 14, but is replaced at second 12.",
             GRANT, SHORT_WAIT, LONG_WAIT, FAIL_OVER, WRITE, NOTICE, READ),
     EARLY_CHECK(Goal.STALE_READ,
             "Normally, a primary checks its epoch with a backup after each read arrives. The flaw: it checks in advance, and "

@@ -127,13 +127,8 @@ public final class Typed extends Part {
     }
 
     @Override String partialCredit() {
-        return switch (form) {
-            case NUMBER -> "If a part’s answer is one number, and yours follows correctly from your own wrong answer to an earlier "
-                    + "part, you earn its points.";
-            case SET -> "If a part says “List them in any order”, and the right list has three or more items, you earn half if "
-                    + "changing, adding or removing one item makes yours right.";
-            case SEQUENCE -> "";
-        };
+        return form != Form.SET ? "" : "If a part says “List them in any order”, and the right list has three or more items, you earn "
+                + "half if changing, adding or removing one item makes yours right.";
     }
 
     @Override void describe(ObjectNode part) {
