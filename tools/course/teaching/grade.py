@@ -23,7 +23,7 @@ def parser() -> argparse.ArgumentParser:
     parser = Parser("grade", "check an answer in a file, as its notebook's cell does (exit code 0: all points); or grade a week of "
                              "submissions: docs/instructors.md")
     parser.add_argument("place", metavar="FILE|FOLDER",
-                        help=f"an answer: FILE.java, a notebook, or the folder that {COMMAND} answer wrote. Submissions: the .zip from "
+                        help=f"an answer: FILE.java, a notebook, or a project such as {COMMAND} answer writes. Submissions: the .zip from "
                              "Moodle or Canvas, or a folder with STUDENT/ASSIGNMENT/FILE, ASSIGNMENT/STUDENT/FILE or STUDENT.ipynb "
                              "(exit code 1: something in it was not graded). A results folder: grade that week again")
     parser.add_argument("--exercise", action="append", default=[], metavar="ID",
@@ -83,7 +83,9 @@ def parser() -> argparse.ArgumentParser:
 
 def is_answer(place: Path) -> bool:
     """Whether it is one person's, not a class's: a file other than an archive, or a project."""
-    return place.suffix.lower() in CHECKED if place.is_file() else (place / "pom.xml").is_file()
+    if place.is_file():
+        return place.suffix.lower() in CHECKED
+    return (place / "pom.xml").is_file() or (place / "src/main/java").is_dir()
 
 
 def main(arguments: list[str]) -> int:

@@ -93,11 +93,12 @@ class Serve(CommandTest):
             finally:
                 child.send_signal(signal.SIGINT)
 
-    def test_a_failing_file_from_the_paper_gets_no_hints_and_is_not_saved(self):
+    def test_a_failing_project_from_the_paper_gets_no_hints_and_is_not_saved(self):
         (self.folder / "desk").mkdir()
         raft = (SOLUTIONS / "46-raft-election/feedback/answer.java").read_text(encoding="utf-8")
-        self.write("MyRaft.java", "@FromThePaper\n" + raft.replace("votedFor == null", "true"))
-        report = self.course("grade", "MyRaft.java", "--exercise", "46-raft-election", code=1)
+        self.write("mine/src/main/java/MyRaft.java",
+                   "@FromThePaper\n" + raft.replace("votedFor == null", "true"))
+        report = self.course("grade", "mine", "--exercise", "46-raft-election", code=1)
         self.assertIn("There are no hints", report.stdout)
         saved = "".join(file.read_text() for file in (self.folder / "desk").glob("*.json"))
         self.assertNotIn("class MyRaft", saved)

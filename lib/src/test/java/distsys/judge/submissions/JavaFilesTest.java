@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.DisplayName;
@@ -54,6 +55,28 @@ class JavaFilesTest {
         assertEquals(4, counted(IMPORT + sum + all + types));
         assertEquals(4, counted(IMPORT + "int four() { return 4; }\n" + COUNT.formatted("four()")));
         assertEquals(4, counted("package a;\n" + IMPORT + "import a.b.*;\nimport a.b.Sum;\n" + sum, "package a.b;\npublic " + all + types));
+    }
+
+    @Test @DisplayName("may switch on an enum that comes later, and is told what to do if that refers back")
+    void laterEnum() {
+        String count = COUNT.formatted("switch ((Object) Tick.ONE) { case Tick.ONE -> 4; default -> 0; }");
+        assertEquals(4, counted(IMPORT + count, "enum Tick { ONE }"));
+        var cycle = Definitions.of(read(IMPORT + count + "enum Tick { ONE; MyCount owner; }"));
+        assertTrue(assertThrows(LearnersFault.class, () -> cycle.named("MyCount")).getMessage().contains("nest Tick in MyCount"));
+        assertEquals(List.of(), Definitions.of(read(IMPORT + count, "enum Tick { ONE }")).notes("MyCount"));
+        assertEquals(List.of(Set.of("Tick"), Set.of("MyCount")),
+                Replay.partsFirst(Definitions.pieces(List.of(count, "class Unused { }", "enum Tick { ONE; MyCount owner; }")), "MyCount")
+                        .stream().map(Replay.Piece::declares).toList());
+    }
+
+    @Test @DisplayName("is told which helper does not compile")
+    void brokenHelper() {
+        String count = IMPORT + COUNT.formatted("new Sum().of(List.of())");
+        for (String wrong : List.of("all.sise()", "all")) {
+            var work = read(count, "class Sum {\n    MyCount owner;\n    int of(List<Integer> all) { return " + wrong + "; }\n}");
+            String message = assertThrows(LearnersFault.class, () -> Definitions.of(work).named("MyCount")).getMessage();
+            assertTrue(message.contains("Class Sum does not compile: line 3 of its file"), message);
+        }
     }
 
     @Test @DisplayName("needs no imports that a cell does not need, and may have some that would be in the way there")

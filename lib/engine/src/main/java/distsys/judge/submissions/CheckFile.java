@@ -19,7 +19,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -95,12 +94,10 @@ public final class CheckFile {
         }, source, isFromThePaper);
     }
 
-    /** The class and all that it needs, but for the imports that every cell has. */
+    /** The class and all that it needs, in an order that a cell accepts, and without the imports that every cell has. */
     private static String asCell(List<Replay.Piece> pieces, String name) {
-        List<Replay.Part> parts = Replay.of(pieces, name);
-        return IntStream.range(0, pieces.size()).filter(at -> parts.get(at) == Replay.Part.WHOLE)
-                .mapToObj(at -> pieces.get(at).ownText()).filter(text -> !Imports.lines().contains(text))
-                .distinct().collect(Collectors.joining("\n"));
+        return Stream.concat(pieces.stream().filter(Replay.Piece::imports), Replay.partsFirst(pieces, name).stream())
+                .map(Replay.Piece::ownText).filter(text -> !Imports.lines().contains(text)).distinct().collect(Collectors.joining("\n"));
     }
 
     /** A class of a project may need the others of it; a file that lies anywhere stands for itself. */

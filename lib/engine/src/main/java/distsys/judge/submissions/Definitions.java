@@ -3,10 +3,10 @@ package distsys.judge.submissions;
 import distsys.judge.grade.Exercises;
 import distsys.judge.grade.LearnersFault;
 import distsys.run.CellSources;
-import distsys.run.slips.Slips;
 import distsys.run.Imports;
 import distsys.run.world.Blame;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -14,11 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import jdk.jshell.DeclarationSnippet;
-import jdk.jshell.Diag;
+import java.util.stream.Stream;
 import jdk.jshell.EvalException;
 import jdk.jshell.JShell;
 import jdk.jshell.Snippet;
@@ -41,17 +39,16 @@ final class Definitions implements AutoCloseable {
     /** Checks and questions are no part of an answer, and others are made of it now. */
     private static final Pattern CHECK = Pattern.compile("\\b(?:grade|submit|questions|answers)\\s*\\(\\s*\"");
 
-    /** What the compiler says where a method returns another type than it must. */
-    private static final Pattern RESULT =
-            Pattern.compile("(?s)^(\\w+)\\(.* return type (\\S+(?:, ?\\S+)*)\\s+is not compatible with (\\S+(?:, ?\\S+)*)\\s*$");
-
     private final JShell shell;
     private final CellSources sources = new CellSources();
     private final List<Snippet> snippets = new ArrayList<>();
     private final List<Replay.Piece> pieces = new ArrayList<>();
     /** The text of each cell, as it was cut into pieces. */
     private final List<String> texts = new ArrayList<>();
+    /** The pieces of files that JShell has refused so far. */
+    private final Map<Replay.Piece, Snippet> refused = new HashMap<>();
     private final Set<String> notes = new LinkedHashSet<>();
+    private final SnippetErrors errors;
     private final Engine engine;
     /** Whether these are files, not the cells of a notebook. */
     private final boolean files;
@@ -65,6 +62,7 @@ final class Definitions implements AutoCloseable {
         shell = JShell.builder().executionEngine(engine, Map.of()).fileManager(_ -> ClassPathFiles.forJShell())
                 .compilerOptions("-g").build();
         this.files = files;
+        errors = new SnippetErrors(shell, sources, files);
     }
 
     static Definitions of(List<String> cells) {
@@ -187,7 +185,7 @@ final class Definitions implements AutoCloseable {
                 sources.begin(texts.get(cell));
             }
             if (p.member() || p.imports()) {
-                evaluate(p.source(), true);
+                if (isRefusedForNow(p)) waiting.add(i);
                 continue;
             }
             if (state == State.DONE) {
@@ -202,6 +200,21 @@ final class Definitions implements AutoCloseable {
             if (state == State.WAITS && parts.get(i) == Replay.Part.WHOLE && !p.declares().isEmpty()) waiting.add(i);
         }
         return waiting;
+    }
+
+    /**
+     * Defines a member or an import. In Java files, order does not matter, but JShell refuses some uses of a type that is still to come,
+     * such as its constant in a {@code case}. So what it refuses gets another try, unless a namesake has taken its place.
+     */
+    private boolean isRefusedForNow(Replay.Piece p) {
+        Snippet earlier = refused.remove(p);
+        if (earlier != null && p.declares().stream().map(this::last).anyMatch(other -> other != null && isLive(other))) return false;
+        snippets.remove(earlier);
+        int known = snippets.size();
+        evaluate(p.source(), true);
+        if (!files || snippets.size() == known || shell.status(snippets.getLast()) != Snippet.Status.REJECTED) return false;
+        refused.put(p, snippets.getLast());
+        return true;
     }
 
     private enum State { DONE, THREW, WAITS }
@@ -219,7 +232,7 @@ final class Definitions implements AutoCloseable {
                 if (event.causeSnippet() != null) continue;
                 snippets.add(event.snippet());
                 if (event.exception() instanceof EvalException thrown) {
-                    if (tells) notes.add("“" + head(source) + "” threw " + plain(thrown.getExceptionClassName()));
+                    if (tells) notes.add("“" + head(source) + "” threw " + SnippetErrors.plain(thrown.getExceptionClassName()));
                     return State.THREW;
                 }
                 if (event.exception() != null || event.status() == Snippet.Status.REJECTED
@@ -281,7 +294,7 @@ final class Definitions implements AutoCloseable {
 
     /** Has the class of this name brought to {@link Child#take}. @throws LearnersFault if there is none that can be used */
     void bring(String path) {
-        String name = outer(path);
+        String name = files ? blamed(outer(path)) : outer(path);
         if (!files) replay(path, name);
         Snippet last = last(name);
         if (last == null && gaveUp) throw LearnersFault.unusable(TOO_DEEP);
@@ -292,11 +305,11 @@ final class Definitions implements AutoCloseable {
         Snippet.Status status = shell.status(last);
         // JShell also waits for a name, though none is missing, if a constant or a method is too large for a class file.
         if (status == Snippet.Status.REJECTED || status == Snippet.Status.RECOVERABLE_NOT_DEFINED && missing(last).isEmpty()) {
-            throw LearnersFault.unusable("Class " + name + " does not compile: " + diagnosis(last));
+            throw LearnersFault.unusable("Class " + name + " does not compile: " + errors.diagnosis(last) + cycleAdvice(last, name));
         }
         // A notebook's kernel would have kept such a class, and let its methods throw. A file has no cell that could still be run.
         if (status == Snippet.Status.RECOVERABLE_NOT_DEFINED || files && status == Snippet.Status.RECOVERABLE_DEFINED) {
-            Optional<String> guess = slip(last).filter(advice -> advice.endsWith("?"));
+            Optional<String> guess = errors.slip(last).filter(advice -> advice.endsWith("?"));
             if (guess.isPresent()) throw LearnersFault.unusable("Class " + name + " does not compile: " + guess.get());
             throw LearnersFault.unusable("Class " + name + " uses a name that is not defined: " + missing(last) + "."
                     + (files && missing(last).contains("class ") ? " A Java file needs the imports from the assignment's first cell." : ""));
@@ -304,7 +317,27 @@ final class Definitions implements AutoCloseable {
         var events = shell.eval("distsys.judge.submissions.Child.take(" + path + ".class)");
         if (engine.hasTaken()) return;
         throw LearnersFault.unusable("Class " + path + " cannot be used: "
-                + events.stream().map(e -> diagnosis(e.snippet())).findFirst().orElse("it is not defined."));
+                + events.stream().map(e -> errors.diagnosis(e.snippet())).findFirst().orElse("it is not defined."));
+    }
+
+    /** The type whose own text keeps this one from compiling, which may be a helper in another file; otherwise this one. */
+    private String blamed(String name) {
+        List<String> types = Replay.partsFirst(pieces, name).stream().filter(p -> p.mentions().isType())
+                .flatMap(p -> p.declares().stream()).filter(type -> last(type) != null).toList();
+        return Stream.concat(types.stream().filter(type -> !isLive(last(type))), types.stream().filter(type -> isMisspelled(last(type))))
+                .findFirst().orElse(name);
+    }
+
+    /** A refused class cannot be compiled together with a type that waits for it. With a space before it, or empty. */
+    private String cycleAdvice(Snippet refusedClass, String name) {
+        return !files ? "" : errors.unknownNames(refusedClass).stream()
+                .filter(type -> last(type) != null && missing(last(type)).contains(name)).findFirst()
+                .map(type -> " If it compiles in your editor, nest " + type + " in " + name + ": the two use each other.").orElse("");
+    }
+
+    /** Whether it waits for a name that no file declares. */
+    private boolean isMisspelled(Snippet s) {
+        return errors.missing(s).stream().anyMatch(missing -> last(missing.replaceFirst("^\\w+ ", "")) == null);
     }
 
     /** Which line of which cell a line of a class is. */
@@ -355,9 +388,10 @@ final class Definitions implements AutoCloseable {
         snippets.stream().filter(s -> declares(s, name) && s != last && shell.status(s) == Snippet.Status.REJECTED).findFirst()
                 .ifPresent(s -> all.add("a " + (files ? "part" : "cell") + " with the words class " + name
                         + " does not compile and does not count: "
-                + diagnosis(s).replaceFirst("\\.$", "")));
+                + errors.diagnosis(s).replaceFirst("\\.$", "")));
         if (last != null && shell.status(last) == Snippet.Status.RECOVERABLE_DEFINED) {
-            all.add(name + " uses a name that is not defined: " + missing(last) + slip(last).map(advice -> "; " + advice).orElse(""));
+            all.add(name + " uses a name that is not defined: " + missing(last)
+                    + errors.slip(last).map(advice -> "; " + advice).orElse(""));
         }
         return all;
     }
@@ -368,42 +402,7 @@ final class Definitions implements AutoCloseable {
                 && Pattern.compile("\\b(?:class|record|enum|interface)\\s+" + Pattern.quote(name) + "\\b").matcher(s.source()).find();
     }
 
-    private static String plain(String type) {
-        return type.replaceAll("[\\w.$]*\\.", "");
-    }
-
     private String missing(Snippet s) {
-        return s instanceof DeclarationSnippet d ? String.join(", ", shell.unresolvedDependencies(d).sorted().toList()) : "";
-    }
-
-    /** The first slip with its fix, for a learner who checks a file. */
-    private Optional<String> slip(Snippet s) {
-        if (!files) return Optional.empty();
-        return Slips.unbalanced(s.source(), sources.firstLine(s)).or(() -> Slips.in(shell, s).stream().findFirst())
-                .filter(slip -> slip.advice() != null)
-                .map(slip -> sources.line(s.id(), slip.line()).replaceFirst("(?s):.*", "") + " of its file: " + slip.advice());
-    }
-
-    private String diagnosis(Snippet s) {
-        for (Diag d : shell.diagnostics(s).toList()) {
-            // The compiler says first that the class does not override the method, and this only then.
-            var result = RESULT.matcher(d.getMessage(Locale.ENGLISH).strip());
-            if (result.find()) {
-                return result.group(1) + " must return " + plain(result.group(3)) + ", yours returns " + plain(result.group(2)) + ".";
-            }
-        }
-        Optional<String> slip = slip(s);
-        if (slip.isPresent()) return slip.get() + (slip.get().endsWith("?") ? "" : ".");
-        for (Diag d : shell.diagnostics(s).toList()) {
-            if (!d.isError()) continue;
-            String source = s.source();
-            int at = Math.toIntExact(Math.clamp(d.getPosition(), 0L, (long) source.length()));
-            long line = 1 + source.substring(0, at).chars().filter(c -> c == '\n').count();
-            return (files ? sources.line(s.id(), (int) line).replaceFirst("(?s):.*", "") + " of its file: " : "line " + line
-                    + " of its cell: ") + d.getMessage(Locale.ENGLISH).lines().map(String::strip)
-                    .reduce((a, b) -> a + (a.endsWith(";") ? " " : ", ") + b).orElse("")
-                    + (files ? "" : CellSources.remedy(d.getMessage(Locale.ENGLISH))) + ".";
-        }
-        return "something in it is unfinished.";
+        return String.join(", ", errors.missing(s));
     }
 }

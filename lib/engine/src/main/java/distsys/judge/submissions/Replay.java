@@ -3,6 +3,7 @@ package distsys.judge.submissions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -85,6 +86,20 @@ final class Replay {
             if (!type || later.addAll(p.declares())) members.addFirst(p);
         }
         return members;
+    }
+
+    /** The declarations that this name needs, each after those that it uses, as far as they form no cycle. Its own come last. */
+    static List<Piece> partsFirst(List<Piece> pieces, String name) {
+        var ordered = new LinkedHashSet<Piece>();
+        addPartsFirst(pieces, name, new HashSet<>(), ordered);
+        return List.copyOf(ordered);
+    }
+
+    private static void addPartsFirst(List<Piece> pieces, String name, Set<String> begun, Set<Piece> ordered) {
+        if (!begun.add(name)) return;
+        List<Piece> own = pieces.stream().filter(p -> p.declares().contains(name)).toList();
+        own.stream().flatMap(p -> p.mentions().names().stream()).sorted().forEach(part -> addPartsFirst(pieces, part, begun, ordered));
+        ordered.addAll(own);
     }
 
     private List<Part> parts() {
