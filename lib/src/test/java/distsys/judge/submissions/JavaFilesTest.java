@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.DisplayName;
@@ -64,9 +63,32 @@ class JavaFilesTest {
         var cycle = Definitions.of(read(IMPORT + count + "enum Tick { ONE; MyCount owner; }"));
         assertTrue(assertThrows(LearnersFault.class, () -> cycle.named("MyCount")).getMessage().contains("nest Tick in MyCount"));
         assertEquals(List.of(), Definitions.of(read(IMPORT + count, "enum Tick { ONE }")).notes("MyCount"));
-        assertEquals(List.of(Set.of("Tick"), Set.of("MyCount")),
-                Replay.partsFirst(Definitions.pieces(List.of(count, "class Unused { }", "enum Tick { ONE; MyCount owner; }")), "MyCount")
-                        .stream().map(Replay.Piece::declares).toList());
+        assertEquals(4, counted(IMPORT + count.replace("-> 4", "-> 3"), count, "enum Tick { ONE }"), "the last version counts");
+    }
+
+    @Test @DisplayName("is saved as a cell that has only what it needs, in an order that compiles")
+    void asCell() {
+        String count = COUNT.formatted("Tick.values().length + 3");
+        var files = Definitions.of(read("import java.util.*;\n" + IMPORT + count, COUNT.formatted("4 +"),
+                "import no.such.Plot;\nclass Unused { }", IMPORT + "enum Tick { ONE }"));
+        assertEquals(IMPORT + "enum Tick { ONE }\n" + count.strip(), files.asCell("MyCount"));
+    }
+
+    @Test @DisplayName("is not blamed for a broken file that it does not run")
+    void brokenBystander() {
+        String count = IMPORT + "class MyCount implements MessageCount {\n    record Trip() { }\n"
+                + "    public int perAddition() { return new Trip() == null ? 0 : 4; }\n"
+                + "    public static void main(String[] args) { Demo.run(); }\n}";
+        assertEquals(4, counted(count, "class Demo { static void run() { new AnswerTest(); } }",
+                "class Draft { record Trip() { } int x = ; }"));
+    }
+
+    @Test @DisplayName("is told where a helper uses a name that is not defined")
+    void misspelledHelper() {
+        var files = Definitions.of(read("class Sum {\n    int of(List<Integer> all) { return all.sise(); }\n}",
+                IMPORT + COUNT.formatted("new Sum().of(List.of())")));
+        String note = files.undefinedNames("MyCount").getFirst();
+        assertTrue(note.matches("Sum uses .*sise.*line 2 of its file.*size.*"), note);
     }
 
     @Test @DisplayName("is told which helper does not compile")

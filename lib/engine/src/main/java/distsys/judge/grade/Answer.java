@@ -32,7 +32,9 @@ final class Answer {
     final String source;
     private final Supplier<Class<?>> loading;
     private Class<?> type;
-    private boolean isFromThePaper, isFile;
+    /** Null for an answer in a cell. */
+    private Supplier<String> fileAsCell;
+    private boolean isFromThePaper;
 
     /** @param loading may throw a {@link LearnersFault} that says why there is no class */
     Answer(Exercise exercise, Supplier<Class<?>> loading, String source, Progress progress) {
@@ -53,11 +55,12 @@ final class Answer {
         return answer;
     }
 
-    /** The mark is given, because the class may not compile. */
-    static Answer inFile(Exercise exercise, Supplier<Class<?>> loading, String source, boolean isFromThePaper, Progress progress) {
-        var answer = new Answer(exercise, loading, source, progress);
+    /** The caller says whether it has {@link FromThePaper}, because the class may not compile. */
+    static Answer inFile(Exercise exercise, Supplier<Class<?>> loading, Supplier<String> asCell, boolean isFromThePaper,
+            Progress progress) {
+        var answer = new Answer(exercise, loading, "", progress);
         answer.isFromThePaper = isFromThePaper;
-        answer.isFile = true;
+        answer.fileAsCell = asCell;
         return answer;
     }
 
@@ -75,7 +78,7 @@ final class Answer {
     }
 
     boolean isFile() {
-        return isFile;
+        return fileAsCell != null;
     }
 
     int lastStage() {
@@ -171,7 +174,7 @@ final class Answer {
         int passed = hasDecisiveProperty() && lastStage() > 0 && attempt.isSubmission() ? 0 : attempt.stagesPassed();
         if (report != null && report.verdict() == Verdict.PASS && passed < stages.size()) progress.keepStagesOpen(exercise.id());
         if (report != null && report.verdict() != Verdict.FAULT) progress.checked(exercise.id(), report.points(), report.outOf());
-        progress.passed(exercise.id(), stages.stream().limit(passed).map(Stage::id).toList(), source);
+        progress.passed(exercise.id(), stages.stream().limit(passed).map(Stage::id).toList(), isFile() ? fileAsCell.get() : source);
         return attempt.concluded(isNew);
     }
 

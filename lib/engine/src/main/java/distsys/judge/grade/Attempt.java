@@ -74,7 +74,7 @@ record Attempt(Answer answer, int stage, int stagesPassed, List<Row> rows, Row s
 
     /** Whether the learner has changed nothing yet, so that a failure would tell them nothing. */
     boolean isUntouched() {
-        return !isPassed() && !isSubmission() && !answer.isFile() && Starters.contains(answer.source);
+        return !isPassed() && !isSubmission() && Starters.contains(answer.source);
     }
 
     /** For an untouched answer. */

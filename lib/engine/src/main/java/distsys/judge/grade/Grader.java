@@ -40,10 +40,10 @@ public final class Grader {
     /**
      * The same for a class that is still to be made from its source; why it cannot be made is in the report.
      *
-     * @param source         as one cell, which is saved for later labs if it passes; empty to keep what is saved
+     * @param source         gives it as one cell, to be saved for later labs once it has passed; empty to keep what is saved
      * @param isFromThePaper whether the class has the mark {@link distsys.model.FromThePaper}
      */
-    public static Report visible(Exercise exercise, Supplier<Class<?>> answer, String source, boolean isFromThePaper) {
+    public static Report visible(Exercise exercise, Supplier<Class<?>> answer, Supplier<String> source, boolean isFromThePaper) {
         return Answer.inFile(exercise, answer, source, isFromThePaper, Progress.here()).grade().published();
     }
 

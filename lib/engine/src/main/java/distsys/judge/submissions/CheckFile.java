@@ -9,7 +9,6 @@ import distsys.judge.grade.Report;
 import distsys.judge.grade.Verdict;
 import distsys.model.Steps;
 import distsys.run.CellSources;
-import distsys.run.Imports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,8 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -81,23 +81,25 @@ public final class CheckFile {
         // A file gets the imports of the exercise that it answers, which it may not have said itself.
         var answering = new Work(work.cells(), Map.of(exercise.id(), name), "", work.files());
         String outer = name.split("\\.")[0];
-        List<Replay.Piece> pieces = Definitions.pieces(work.cells());
-        boolean isFromThePaper = Replay.members(pieces, outer).stream().filter(piece -> piece.declares().contains(outer))
+        boolean isFromThePaper = Definitions.members(work.cells(), name).stream().filter(piece -> piece.declares().contains(outer))
                 .anyMatch(piece -> FROM_THE_PAPER.matcher(CellSources.code(piece.source())).find());
+        var loaded = new AtomicReference<Definitions>();
         // A notebook's own check saves its cell, and later labs know the class only by its usual name.
-        String source = work.files() && name.equals(exercise.answer()) ? asCell(pieces, name) : "";
-        return Grader.visible(exercise, () -> {
+        Supplier<String> source = () -> work.files() && name.equals(exercise.answer()) && loaded.get() != null
+                ? loaded.get().asCell(name) : "";
+        Report report = Grader.visible(exercise, () -> {
             if (!work.problem().isEmpty()) throw LearnersFault.unusable(work.problem());
             try (var _ = Steps.scope(Steps.HANDLER_BUDGET)) {
-                return Definitions.of(answering).named(name);
+                Definitions definitions = Definitions.of(answering);
+                Class<?> type = definitions.named(name);
+                loaded.set(definitions);
+                return type;
             }
         }, source, isFromThePaper);
-    }
-
-    /** The class and all that it needs, in an order that a cell accepts, and without the imports that every cell has. */
-    private static String asCell(List<Replay.Piece> pieces, String name) {
-        return Stream.concat(pieces.stream().filter(Replay.Piece::imports), Replay.partsFirst(pieces, name).stream())
-                .map(Replay.Piece::ownText).filter(text -> !Imports.lines().contains(text)).distinct().collect(Collectors.joining("\n"));
+        if (work.files() && loaded.get() != null && report.verdict() == Verdict.FAIL) {
+            loaded.get().undefinedNames(name).forEach(note -> System.err.println("grade: " + note));
+        }
+        return report;
     }
 
     /** A class of a project may need the others of it; a file that lies anywhere stands for itself. */

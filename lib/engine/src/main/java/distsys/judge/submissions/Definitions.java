@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import jdk.jshell.EvalException;
@@ -45,8 +46,8 @@ final class Definitions implements AutoCloseable {
     private final List<Replay.Piece> pieces = new ArrayList<>();
     /** The text of each cell, as it was cut into pieces. */
     private final List<String> texts = new ArrayList<>();
-    /** The pieces of files that JShell has refused so far. */
-    private final Map<Replay.Piece, Snippet> refused = new HashMap<>();
+    /** What JShell has last made of each member and import, by its index in the pieces. */
+    private final Map<Integer, Snippet> defined = new HashMap<>();
     private final Set<String> notes = new LinkedHashSet<>();
     private final SnippetErrors errors;
     private final Engine engine;
@@ -185,7 +186,7 @@ final class Definitions implements AutoCloseable {
                 sources.begin(texts.get(cell));
             }
             if (p.member() || p.imports()) {
-                if (isRefusedForNow(p)) waiting.add(i);
+                if (isRefusedForNow(i)) waiting.add(i);
                 continue;
             }
             if (state == State.DONE) {
@@ -204,17 +205,36 @@ final class Definitions implements AutoCloseable {
 
     /**
      * Defines a member or an import. In Java files, order does not matter, but JShell refuses some uses of a type that is still to come,
-     * such as its constant in a {@code case}. So what it refuses gets another try, unless a namesake has taken its place.
+     * such as its constant in a {@code case}. So what it refuses gets another try, unless a later namesake has taken its place.
      */
-    private boolean isRefusedForNow(Replay.Piece p) {
-        Snippet earlier = refused.remove(p);
-        if (earlier != null && p.declares().stream().map(this::last).anyMatch(other -> other != null && isLive(other))) return false;
-        snippets.remove(earlier);
+    private boolean isRefusedForNow(int piece) {
+        if (files && defined.containsKey(piece) && hasLaterNamesake(piece)) return false;
+        if (files) snippets.remove(defined.get(piece));
         int known = snippets.size();
-        evaluate(p.source(), true);
-        if (!files || snippets.size() == known || shell.status(snippets.getLast()) != Snippet.Status.REJECTED) return false;
-        refused.put(p, snippets.getLast());
-        return true;
+        evaluate(pieces.get(piece).source(), true);
+        if (snippets.size() == known) return false;
+        defined.put(piece, snippets.getLast());
+        return files && shell.status(snippets.getLast()) == Snippet.Status.REJECTED;
+    }
+
+    private boolean hasLaterNamesake(int piece) {
+        return IntStream.range(piece + 1, pieces.size()).filter(this::isAccepted)
+                .anyMatch(later -> pieces.get(later).declares().equals(pieces.get(piece).declares()));
+    }
+
+    private boolean isAccepted(int piece) {
+        return defined.containsKey(piece) && isLive(defined.get(piece));
+    }
+
+    /** Of files: this class and all that it needs, in an order that a cell accepts, and without the imports that every cell has. */
+    String asCell(String name) {
+        List<Replay.Piece> usable = IntStream.range(0, pieces.size()).filter(at -> isAccepted(at) || !defined.containsKey(at))
+                .mapToObj(pieces::get).toList();
+        List<Replay.Piece> parts = Replay.partsFirst(usable, name);
+        // A repeated import replaces its twin, so one that is no longer live may still be needed.
+        Stream<Replay.Piece> imports = pieces.stream().filter(p -> p.imports() && parts.stream().anyMatch(part -> part.cell() == p.cell()));
+        return Stream.concat(imports, parts.stream()).map(Replay.Piece::ownText).filter(text -> !Imports.lines().contains(text)).distinct()
+                .collect(Collectors.joining("\n"));
     }
 
     private enum State { DONE, THREW, WAITS }
@@ -322,10 +342,16 @@ final class Definitions implements AutoCloseable {
 
     /** The type whose own text keeps this one from compiling, which may be a helper in another file; otherwise this one. */
     private String blamed(String name) {
-        List<String> types = Replay.partsFirst(pieces, name).stream().filter(p -> p.mentions().isType())
-                .flatMap(p -> p.declares().stream()).filter(type -> last(type) != null).toList();
+        if (last(name) != null && shell.status(last(name)) == Snippet.Status.VALID) return name;
+        List<String> types = typesIn(name);
         return Stream.concat(types.stream().filter(type -> !isLive(last(type))), types.stream().filter(type -> isMisspelled(last(type))))
                 .findFirst().orElse(name);
+    }
+
+    /** This type and those that it may use, going by names alone. */
+    private List<String> typesIn(String name) {
+        return Replay.partsFirst(pieces, name).stream().filter(p -> p.mentions().isType()).flatMap(p -> p.declares().stream())
+                .filter(type -> last(type) != null).distinct().toList();
     }
 
     /** A refused class cannot be compiled together with a type that waits for it. With a space before it, or empty. */
@@ -389,11 +415,16 @@ final class Definitions implements AutoCloseable {
                 .ifPresent(s -> all.add("a " + (files ? "part" : "cell") + " with the words class " + name
                         + " does not compile and does not count: "
                 + errors.diagnosis(s).replaceFirst("\\.$", "")));
-        if (last != null && shell.status(last) == Snippet.Status.RECOVERABLE_DEFINED) {
-            all.add(name + " uses a name that is not defined: " + missing(last)
-                    + errors.slip(last).map(advice -> "; " + advice).orElse(""));
-        }
+        all.addAll(undefinedNames(path));
         return all;
+    }
+
+    /** A note on each type of this answer that has compiled, but whose methods throw where they use a name that is not defined. */
+    List<String> undefinedNames(String path) {
+        return (files ? typesIn(outer(path)) : List.of(outer(path))).stream()
+                .filter(type -> last(type) != null && shell.status(last(type)) == Snippet.Status.RECOVERABLE_DEFINED)
+                .map(type -> type + " uses a name that is not defined: " + missing(last(type))
+                        + errors.slip(last(type)).map(advice -> "; " + advice).orElse("")).toList();
     }
 
     private static boolean declares(Snippet s, String name) {
