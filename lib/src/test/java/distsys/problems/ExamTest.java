@@ -106,6 +106,29 @@ class ExamTest {
         assertFalse(Pattern.compile("<a>|<i></").matcher(key + sheet.sheet()).find());
     }
 
+    @Test void aKeyPrintsAllOfManyRightOrders() {
+        String key = paperOf(anyOrderOf(4)).key("");
+        assertEquals(2, key.split("<table").length - 1);
+        assertEquals(4 * (24 + 2), key.split("<td").length - 1);
+    }
+
+    @Test void laterStepsAreIgnoredOnlyWhereSomeCanBeLeftOut() {
+        assertFalse(paperOf(anyOrderOf(4)).sheet().contains("exceptions"));
+        assertFalse(paperOf(anyOrderOf(4)).key("").contains("A dash"));
+        assertTrue(paperOf(anyOrderOf(2)).sheet().contains("Any later steps are ignored."));
+        assertTrue(paperOf(anyOrderOf(2)).key("").contains("A dash"));
+    }
+
+    /** So many of four steps. */
+    private static Ordering anyOrderOf(int steps) {
+        return new Ordering("Any?", List.of("a", "b", "c", "d"), taken -> taken.size() < steps
+                ? Ordering.Verdict.OPEN : Ordering.Verdict.SOLVED, "");
+    }
+
+    private static ProblemSheet paperOf(Ordering part) {
+        return new ProblemSheet("", 10, List.of(new Entry("", "", new Problem().ask(part), 4)));
+    }
+
     @Test void anImpossibleExamIsRefused() {
         assertTrue(refusal(List.of(3), 180, List.of()).contains("for only"));
         assertTrue(refusal(List.of(4), 10, List.of("paxos", "flp")).contains("take 15 minutes"));

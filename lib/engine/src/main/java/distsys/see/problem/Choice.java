@@ -67,8 +67,8 @@ public final class Choice extends Part {
 
     @Override String partialCredit() {
         return isSingle ? "" : "If a part says “Choose all that apply”, you earn half if ticking or clearing one box makes your "
-                + "answer right. But you earn no half if you tick nothing, if you tick “None of them”, or if you tick "
-                + "every box except “None of them”.";
+                + "answer right. But a wrong answer earns nothing if you tick no box, if you tick “None of them”, or if you tick every "
+                + "box except “None of them”.";
     }
 
     @Override void describe(ObjectNode part) {

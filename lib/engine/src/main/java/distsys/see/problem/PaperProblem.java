@@ -82,7 +82,8 @@ final class PaperProblem {
         String count = all.size() == 1 ? "this order"
                 : all.size() == 2 ? "either column" : "any of these " + all.size() + " columns";
         String spare = part.hasSpareSteps()
-                ? " A dash stands for a blank, or for a number above the column’s last." : "";
+                ? " A dash means that the step is left blank, or has a higher number than any in "
+                        + "that column." : "";
         return paragraph("<b>Answer: " + count + ", and no other.</b>" + spare) + all.stream()
                 .gather(Gatherers.windowFixed(MOST_COLUMNS))
                 .map(orders -> table(part.offered(), orders)).collect(Collectors.joining());

@@ -38,7 +38,7 @@ public abstract sealed class Part permits Choice, Typed, Ordering, Argued {
         return 2;
     }
 
-    /** An exam's rule for parts of this form, which must not depend on the answer; empty if they are all or nothing. */
+    /** An exam's rule for parts of this form, which must reveal no more than its instruction; empty if they are all or nothing. */
     String partialCredit() {
         return "";
     }
