@@ -36,7 +36,7 @@ final class CommitInterview {
                 new TreeMap<>(Map.of("outcomes-differ",
                         "No node commits while another aborts, and no node changes its decision.")),
                 trial -> CommitExercise.works(trial, Transaction.of(trial, Weather.CALM)),
-                List.of(2, 3), e -> e.kind() == Kind.LOG || e.kind() == Kind.CRASH,
+                List.of(2, 3), e -> e.kind() == Kind.LOG || e.kind() == Kind.CRASH, _ -> false,
                 List.of(new Topic<>("atomic commit", 3, Pattern.compile(""), scenarios, runs)));
     }
 

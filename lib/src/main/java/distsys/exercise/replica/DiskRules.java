@@ -55,11 +55,11 @@ final class DiskRules {
         Event change = promise.has(Kind.CRASH) ? null : ballotChange.get(turn.server());
         if (turn.after().term() < term) {
             return turn.breaks(rule, "restarted in term %d, although it had sent messages in term %d", turn.after().term(), term)
-                    .after(change, "This was its last completed step that changed term or vote.");
+                    .after(change, "Before its crash, this was its last completed step that changed term or vote.");
         }
         if (turn.after().term() > term || vote.isEmpty() || !turn.after().text("votedFor").equals("null")) return null;
         return turn.breaks(rule, "restarted without its vote for %s in term %d", vote, term)
-                .after(change, "This was its last completed step that changed term or vote.");
+                .after(change, "Before its crash, this was its last completed step that changed term or vote.");
     }
 
     /** Null if the log has survived. */
@@ -77,7 +77,7 @@ final class DiskRules {
         if (endsAlike(now, old) || endsAlike(now, promise.settled())) return null;
         boolean lostSnapshot = now.snapshotIndex() != old.snapshotIndex() || now.number("snapshotTerm") != old.number("snapshotTerm");
         return turn.breaks(lostSnapshot ? 16 : 13, "restarted with %s, but had %s before the crash", log(now), log(old))
-                .after(logChange.get(turn.server()), "The end of its log last changed here.");
+                .after(logChange.get(turn.server()), "Before its crash, the end of its log last changed here.");
     }
 
     private static boolean endsAlike(Fields one, Fields other) {

@@ -6,6 +6,7 @@ import distsys.judge.grade.Violation;
 import distsys.judge.interview.Interviewed.Plan;
 import distsys.judge.interview.Interviewed.Topic;
 import distsys.model.Node;
+import distsys.trace.Event;
 import distsys.trace.Kind;
 import java.util.List;
 import java.util.Map;
@@ -34,13 +35,17 @@ final class RaftInterview {
                         "servers-disagree",
                         "No two servers ever commit different commands at the same index.")),
                 RaftInterview::withoutFaults, List.of(3, 5),
-                e -> Seen.term(e) > 0 || e.kind() == Kind.CRASH, List.of(
+                e -> Seen.term(e) > 0 || e.kind() == Kind.CRASH, RaftInterview::compacts, List.of(
                         topic("elections", "vot|ballot|grant|candidate", Storms.ELECTIONS,
                                 List.of(Elections::rivals, Elections::late)),
                         topic("logs", "log|index|commit|match|entr|prev|last|date", Storms.NOTES,
                                 Logs.PLAYS),
                         topic("restarts", "disk|save|sync|persist|stor|dirty|begin", Storms.CRASHES,
                                 Crashes.PLAYS)));
+    }
+
+    private static boolean compacts(Event event) {
+        return Seen.onDisk(event) >= 0;
     }
 
     private static Topic<Node<?>> topic(String title, String words, Storms storms,

@@ -79,7 +79,8 @@ record HarmfulRun<T>(Exercise exercise, Class<?> changed, Consumer<Trial<T>> sce
             else holds = middle;
         }
         Event step = LoneTrial.handlerOf(events.get(breaks), trace);
-        PrintedRun told = shown.explaining(TellingSteps.of(trace, step, isMilestone))
+        List<Event> clashing = shown.violation().marked().stream().map(trace::event).toList();
+        PrintedRun told = shown.explaining(TellingSteps.of(trace, step, clashing, isMilestone))
                 .printed(Sizes.WIDE, event -> event == step.seq());
         String clash = violation.detail().lines().findFirst().orElse("");     // a timeline follows
         var story = new PrintedRun(told.lines(), violation.headline() + " " + clash, told.svg());

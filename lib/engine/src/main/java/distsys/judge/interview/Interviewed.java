@@ -25,11 +25,13 @@ public interface Interviewed extends Exercise {
      * @param withoutFaults fails if the answer goes wrong, or does not work, in a run without any
      * @param sizes         of the clusters in that run, which are taken in turn
      * @param isMilestone   chooses the events that a key's story should have, such as elections
+     * @param isOffTopic    chooses what students are told to ignore, which no key's run may have
      * @param topics        a change belongs to the first one in whose runs it does harm
      */
     record Plan<T>(String faults, SortedMap<String, String> guarantees,
                    Consumer<Trial<T>> withoutFaults, List<Integer> sizes,
-                   Predicate<Event> isMilestone, List<Topic<T>> topics) {}
+                   Predicate<Event> isMilestone, Predicate<Event> isOffTopic,
+                   List<Topic<T>> topics) {}
 
     /**
      * Some of a lab's rules.

@@ -164,6 +164,7 @@ public final class QuestionFinder<T> {
                 // A change that makes the code throw is about Java, not about the protocol.
                 if (violation == null && !trial.hasPassed()) return null;
                 if (violation == null || !plan.guarantees().containsKey(violation.id())) continue;
+                if (violation.trace().events().stream().anyMatch(plan.isOffTopic())) continue;
                 found.add(new HarmfulRun<>(exercise, changed, scenario, run, violation));
             }
         }

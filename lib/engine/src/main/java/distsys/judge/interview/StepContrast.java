@@ -13,13 +13,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** What the original code does differently in one step of two runs that are equal up to it. */
 final class StepContrast {
 
-    private static final int MOST_FIELDS = 4, LONGEST_VALUE = 160, CONTEXT = 12, END = 30;
+    private static final int MOST_FIELDS = 8, LONGEST_VALUE = 160, CONTEXT = 12, END = 30;
 
     private StepContrast() {}
 
@@ -58,7 +59,8 @@ final class StepContrast {
         List<String> left = (own.isEmpty() && sentences.isEmpty() ? fields : own).stream()
                 .flatMap(field -> differences(field, Value.of(after.get(field)),
                         Value.of(instead.getOrDefault(field, "unset"))))
-                .limit(MOST_FIELDS).toList();
+                .limit(MOST_FIELDS + 1).collect(Collectors.toCollection(ArrayList::new));
+        if (left.size() > MOST_FIELDS) left.set(MOST_FIELDS, "and more");
         if (!left.isEmpty()) sentences.add("It leaves " + String.join("; ", left) + ".");
         return String.join(" ", sentences);
     }

@@ -27,8 +27,13 @@ final class TellingSteps {
 
     private TellingSteps() {}
 
-    /** The numbers of their events, the decisive one included. */
-    static List<Long> of(Trace trace, Event decisive, Predicate<Event> isMilestone) {
+    /**
+     * The numbers of their events, the decisive one included.
+     *
+     * @param clashing the events that together break the guarantee
+     */
+    static List<Long> of(Trace trace, Event decisive, List<Event> clashing,
+            Predicate<Event> isMilestone) {
         // A node's own past explains the step best, and the past more than the future.
         Comparator<Event> relevance = Comparator.<Event, Boolean>comparing(
                         e -> e.seq() > decisive.seq())
@@ -38,7 +43,8 @@ final class TellingSteps {
         List<Event> milestones = trace.events().reversed().stream().filter(isMilestone)
                 .limit(MOST_MILESTONES).toList();
         return Stream.of(Stream.of(decisive), milestones.stream(),
-                        milestones.stream().flatMap(one -> quorumBehind(one, changes, trace)),
+                        Stream.concat(milestones.stream(), clashing.stream())
+                                .flatMap(one -> quorumBehind(one, changes, trace)),
                         milestones.stream().flatMap(one -> restartAfter(one, trace)),
                         changes.stream().sorted(relevance).limit(MOST_CHANGES))
                 .flatMap(events -> events).map(Event::seq).distinct().toList();

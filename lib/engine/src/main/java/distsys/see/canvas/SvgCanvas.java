@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 /** Writes a picture as SVG: small, no AWT, with text that stays text. */
 public final class SvgCanvas implements Canvas {
 
-    /** Long enough for the font to matter, and in the scripts whose widths the bundled fonts know. */
-    private static final Pattern MEASURABLE = Pattern.compile("[ -\\u03ff\\u2000-\\u22ff]{4,}");
+    /** Long enough for the font to matter, and in the scripts whose widths the bundled fonts know. One star changes little. */
+    private static final Pattern MEASURABLE = Pattern.compile("[ -\\u03ff\\u2000-\\u22ff★]{4,}");
 
     private final Sheet sheet;
     private final StringBuilder out = new StringBuilder();

@@ -74,7 +74,7 @@ class InterviewPapersTest {
                 secret);
         var source = new Source(markup, List.of(new InterviewQuestion(markup, markup,
                 List.of(new Row(markup, 1, markup)), secret, run, secret)));
-        var plan = new Interviewed.Plan<>("", new TreeMap<>(), null, null, null, List.of());
+        var plan = new Interviewed.Plan<>("", new TreeMap<>(), null, null, null, null, List.of());
         var all = new InterviewPapers("46", plan,
                 List.of(new Student(markup, source, source, markup)));
         String papers = all.papers(), key = all.key("");
