@@ -97,9 +97,12 @@ class Serve(CommandTest):
         (self.folder / "desk").mkdir()
         raft = (SOLUTIONS / "46-raft-election/feedback/answer.java").read_text(encoding="utf-8")
         self.write("mine/src/main/java/MyRaft.java",
-                   "@FromThePaper\n" + raft.replace("votedFor == null", "true"))
+                   "@FromThePaper\n" + raft.replace("votedFor == null", "new Votes().none()"))
+        self.write("mine/src/main/java/Votes.java",
+                   "class Votes {\n    boolean empty;\n    boolean none() { return emty; }\n}")
         report = self.course("grade", "mine", "--exercise", "46-raft-election", code=1)
         self.assertIn("There are no hints", report.stdout)
+        self.assertRegex(report.stderr, "Votes uses a name .*line 3 of its file: emty")
         saved = "".join(file.read_text() for file in (self.folder / "desk").glob("*.json"))
         self.assertNotIn("class MyRaft", saved)
 

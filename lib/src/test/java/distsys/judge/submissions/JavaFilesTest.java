@@ -83,14 +83,6 @@ class JavaFilesTest {
                 "class Draft { record Trip() { } int x = ; }"));
     }
 
-    @Test @DisplayName("is told where a helper uses a name that is not defined")
-    void misspelledHelper() {
-        var files = Definitions.of(read("class Sum {\n    int of(List<Integer> all) { return all.sise(); }\n}",
-                IMPORT + COUNT.formatted("new Sum().of(List.of())")));
-        String note = files.undefinedNames("MyCount").getFirst();
-        assertTrue(note.matches("Sum uses .*sise.*line 2 of its file.*size.*"), note);
-    }
-
     @Test @DisplayName("is told which helper does not compile")
     void brokenHelper() {
         String count = IMPORT + COUNT.formatted("new Sum().of(List.of())");
