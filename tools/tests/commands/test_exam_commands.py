@@ -86,6 +86,16 @@ class Printing(CommandTest):
         self.assertIn("was committed as", runs[1])
         self.assertIn("restarted", runs[2])
 
+    def test_no_run_in_a_key_needs_the_snapshots_that_students_are_told_to_ignore(self):
+        (self.folder / "class").mkdir()
+        shutil.copy(SOLUTIONS / "46-raft-snapshots/feedback/answer.java",
+                    self.folder / "class/ann.java")
+        # With this seed, the first change that does harm to a log does it after a snapshot.
+        self.course("interview", "class", "--lab", "46", "--seed", "2")
+        key = self.read("exams/lab-46-key.html")
+        self.assertEqual(key.count("<b>★"), 3)
+        self.assertNotRegex(key, r"on disk: \d|installed \d")
+
     def test_wrong_use_gets_a_sentence(self):
         students = str(self.write(f"students/{HANDOUT_LIST}", "").parent)
         results = str(self.write("week/week.toml", "").parent)

@@ -55,11 +55,11 @@ final class DiskRules {
         Event change = promise.has(Kind.CRASH) ? null : ballotChange.get(turn.server());
         if (turn.after().term() < term) {
             return turn.breaks(rule, "restarted in term %d, although it had sent messages in term %d", turn.after().term(), term)
-                    .after(change, "Before its crash, this was its last completed step that changed term or vote.");
+                    .after(change, "Of the steps that it completed before the crash, this was the last to change its term or vote.");
         }
         if (turn.after().term() > term || vote.isEmpty() || !turn.after().text("votedFor").equals("null")) return null;
         return turn.breaks(rule, "restarted without its vote for %s in term %d", vote, term)
-                .after(change, "Before its crash, this was its last completed step that changed term or vote.");
+                .after(change, "Of the steps that it completed before the crash, this was the last to change its term or vote.");
     }
 
     /** Null if the log has survived. */

@@ -45,7 +45,7 @@ final class RaftInterview {
     }
 
     private static boolean compacts(Event event) {
-        return Seen.onDisk(event) >= 0;
+        return Seen.reachedIndex(event) >= Snapshots.FULL;
     }
 
     private static Topic<Node<?>> topic(String title, String words, Storms storms,

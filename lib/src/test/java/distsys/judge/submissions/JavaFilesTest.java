@@ -64,17 +64,19 @@ class JavaFilesTest {
         assertTrue(assertThrows(LearnersFault.class, () -> cycle.named("MyCount")).getMessage().contains("nest Tick in MyCount"));
         assertEquals(List.of(), Definitions.of(read(IMPORT + count, "enum Tick { ONE }")).notes("MyCount"));
         assertEquals(4, counted(IMPORT + count.replace("-> 4", "-> 3"), count, "enum Tick { ONE }"), "the last version counts");
+        assertEquals(4, counted(IMPORT + "int step(Object o) { return switch (o) { case Tick.ONE -> 4; default -> 0; }; }\n"
+                + "int step() { return 0; }\nenum Tick { ONE }\n" + COUNT.formatted("step(Tick.ONE)")), "an overload is no version");
     }
 
     @Test @DisplayName("is saved as a cell that has only what it needs, in an order that compiles")
     void asCell() {
         String count = COUNT.formatted("Tick.values().length + 3");
         var files = Definitions.of(read("import java.util.*;\n" + IMPORT + count, COUNT.formatted("4 +"),
-                "import no.such.Plot;\nclass Unused { }", IMPORT + "enum Tick { ONE }"));
-        assertEquals(IMPORT + "enum Tick { ONE }\n" + count.strip(), files.asCell("MyCount"));
+                "import java.text.Format;\nclass Unused { }", "import no.such.Plot;\n" + IMPORT + "enum Tick { ONE }"));
+        assertEquals(IMPORT + "import java.text.Format;\nenum Tick { ONE }\n" + count.strip(), files.asCell("MyCount"));
     }
 
-    @Test @DisplayName("is not blamed for a broken file that it does not run")
+    @Test @DisplayName("still counts beside a broken draft, or a demo that uses its test")
     void brokenBystander() {
         String count = IMPORT + "class MyCount implements MessageCount {\n    record Trip() { }\n"
                 + "    public int perAddition() { return new Trip() == null ? 0 : 4; }\n"

@@ -33,7 +33,8 @@ public record InterviewPapers(String lab, Interviewed.Plan<?> plan, List<Student
             the original does there. There may be several, and any of them counts.</li></ul>
             <p>In our runs, a ★ marks the last step at which the original code would have prevented
             that failure. Routine steps are left out, and the small print says what a step changed.
-            A numbered rule is one of the lesson's.</p>
+            A numbered rule is one of the lesson's. A position such as log[1] is Java's, and counts
+            from 0.</p>
             """.formatted(POINTS);
     private static final String CSS = """
             article + article, .listing { break-before: page; }
@@ -111,7 +112,7 @@ public record InterviewPapers(String lab, Interviewed.Plan<?> plan, List<Student
                 + "changed code breaks a guarantee.</b> Say which faults strike and which messages "
                 + "arrive, in order; at which step the change matters; and what the original does "
                 + "there. Start from new nodes; you may sum up routine steps, as in “all vote "
-                + "yes”. The original code guarantees this:</p><ul>" + guarantees + "</ul><p>"
+                + "yes”. The code should guarantee this:</p><ul>" + guarantees + "</ul><p>"
                 + xml(plan.faults()).replaceAll("`([^`]+)`", "<code>$1</code>") + "</p>"
                 + questions(student, false)
                 + listing("Your code", student.name(), student.own())

@@ -25,7 +25,7 @@ public interface Interviewed extends Exercise {
      * @param withoutFaults fails if the answer goes wrong, or does not work, in a run without any
      * @param sizes         of the clusters in that run, which are taken in turn
      * @param isMilestone   chooses the events that a key's story should have, such as elections
-     * @param isOffTopic    chooses what students are told to ignore, which no key's run may have
+     * @param isOffTopic    chooses what students are told to ignore; a key's run must not contain it
      * @param topics        a change belongs to the first one in whose runs it does harm
      */
     record Plan<T>(String faults, SortedMap<String, String> guarantees,

@@ -96,7 +96,7 @@ public final class CheckFile {
                 return type;
             }
         }, source, isFromThePaper);
-        if (work.files() && loaded.get() != null && report.verdict() == Verdict.FAIL) {
+        if (work.files() && loaded.get() != null) {
             loaded.get().undefinedNames(name).forEach(note -> System.err.println("grade: " + note));
         }
         return report;

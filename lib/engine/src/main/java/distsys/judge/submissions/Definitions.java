@@ -205,36 +205,36 @@ final class Definitions implements AutoCloseable {
 
     /**
      * Defines a member or an import. In Java files, order does not matter, but JShell refuses some uses of a type that is still to come,
-     * such as its constant in a {@code case}. So what it refuses gets another try, unless a later namesake has taken its place.
+     * such as its constant in a {@code case}. So what it refuses gets another try, unless a later version has taken its place.
      */
     private boolean isRefusedForNow(int piece) {
-        if (files && defined.containsKey(piece) && hasLaterNamesake(piece)) return false;
+        if (files && defined.containsKey(piece) && hasLaterVersion(piece)) return false;
         if (files) snippets.remove(defined.get(piece));
         int known = snippets.size();
         evaluate(pieces.get(piece).source(), true);
         if (snippets.size() == known) return false;
         defined.put(piece, snippets.getLast());
-        return files && shell.status(snippets.getLast()) == Snippet.Status.REJECTED;
+        return files && isRefused(piece);
     }
 
-    private boolean hasLaterNamesake(int piece) {
-        return IntStream.range(piece + 1, pieces.size()).filter(this::isAccepted)
+    private boolean hasLaterVersion(int piece) {
+        return pieces.get(piece).mentions().isType() && IntStream.range(piece + 1, pieces.size()).filter(later -> !isRefused(later))
                 .anyMatch(later -> pieces.get(later).declares().equals(pieces.get(piece).declares()));
     }
 
-    private boolean isAccepted(int piece) {
-        return defined.containsKey(piece) && isLive(defined.get(piece));
+    private boolean isRefused(int piece) {
+        return defined.containsKey(piece) && shell.status(defined.get(piece)) == Snippet.Status.REJECTED;
     }
 
-    /** Of files: this class and all that it needs, in an order that a cell accepts, and without the imports that every cell has. */
+    /**
+     * For files only: this class and all that it needs, in an order that a cell accepts. Here every file sees the imports of all, so the
+     * cell gets them too, but for those that every cell has.
+     */
     String asCell(String name) {
-        List<Replay.Piece> usable = IntStream.range(0, pieces.size()).filter(at -> isAccepted(at) || !defined.containsKey(at))
-                .mapToObj(pieces::get).toList();
-        List<Replay.Piece> parts = Replay.partsFirst(usable, name);
-        // A repeated import replaces its twin, so one that is no longer live may still be needed.
-        Stream<Replay.Piece> imports = pieces.stream().filter(p -> p.imports() && parts.stream().anyMatch(part -> part.cell() == p.cell()));
-        return Stream.concat(imports, parts.stream()).map(Replay.Piece::ownText).filter(text -> !Imports.lines().contains(text)).distinct()
-                .collect(Collectors.joining("\n"));
+        List<Replay.Piece> compiled = IntStream.range(0, pieces.size()).filter(at -> !isRefused(at)).mapToObj(pieces::get).toList();
+        // The first cell has our own imports.
+        return Stream.concat(compiled.stream().filter(p -> p.imports() && p.cell() > 0), Replay.partsFirst(compiled, name).stream())
+                .map(Replay.Piece::ownText).filter(text -> !Imports.lines().contains(text)).distinct().collect(Collectors.joining("\n"));
     }
 
     private enum State { DONE, THREW, WAITS }

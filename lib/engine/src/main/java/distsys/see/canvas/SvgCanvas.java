@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 /** Writes a picture as SVG: small, no AWT, with text that stays text. */
 public final class SvgCanvas implements Canvas {
 
-    /** Long enough for the font to matter, and in the scripts whose widths the bundled fonts know. One star changes little. */
+    /** Long enough for the font to matter, and in the scripts whose widths the bundled fonts know. A ★ hardly changes a width. */
     private static final Pattern MEASURABLE = Pattern.compile("[ -\\u03ff\\u2000-\\u22ff★]{4,}");
 
     private final Sheet sheet;
