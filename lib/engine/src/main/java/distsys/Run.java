@@ -497,7 +497,10 @@ public final class Run<N extends Node<?>> implements Shown {
         SpaceTime picture = SpaceTime.of(trace());
         if (!failed()) return picture;
         List<Event> fails = trace().keptOfKind(Kind.FAIL);
-        return (fails.isEmpty() ? picture : picture.near(fails.getLast().seq())).title(outcome.failure().sentence());
+        String sentence = outcome.failure().sentence();
+        // The sentence names start(), which a lab's base class may have written for the learner.
+        if (picture.isBlank() && sentence.endsWith("not written yet")) return picture.title("This run needs code that is not written yet.");
+        return (fails.isEmpty() ? picture : picture.near(fails.getLast().seq())).title(sentence);
     }
 
     /**

@@ -139,7 +139,7 @@ class DiagramTest {
     @Test @DisplayName("a node that fails as it starts gets a sentence, not a diagram")
     void blank() {
         SpaceTime picture = Lab.cluster(2, Unwritten::new).run().spaceTime();
-        assertTrue(picture.html().contains("not written yet"), picture.html());
+        assertTrue(picture.html().contains("needs code that is not written yet"), picture.html());
         assertFalse(picture.html().contains("<img"));
         assertNull(picture.png());
     }
