@@ -706,7 +706,7 @@ distsys.see.StateGraph.from(Model.LINEARIZABLE, model -> {
             for (Model next : model.impliesDirectly()) weaker.put(" ".repeat(weaker.size()), next);
             return weaker;
         }).label(model -> model.title().replaceFirst(" (\\w+)$", "\n$1")).goesOn(model -> true)
-        .title("Each model implies all that its arrows lead to").subtitle("stronger on the left, weaker on the right")
+        .title("Each model implies all that its arrows lead to").subtitle("an arrow leads from a stronger model to a weaker one")
 
 // %% [markdown]
 // | model | what it guarantees | a history that violates it | can be available in a partition? |

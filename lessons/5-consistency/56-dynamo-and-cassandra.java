@@ -671,7 +671,7 @@ SpaceTime messages(Run<?> run) {
 void put(Client c, int server, String item) { write(c, server, List.of(item), Seen.NONE); c.log("write acknowledged"); }
 
 // %% [markdown]
-// Here is one write with (3, 2, 2). C is far away from the others. Follow the numbers, or press **Play**.
+// Here is one write with (3, 2, 2). C is far away from the others. Press **Play** to follow it.
 
 // %%
 int farAway = 10;                                  // ms

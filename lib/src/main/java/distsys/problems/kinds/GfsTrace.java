@@ -59,7 +59,7 @@ public final class GfsTrace implements Generator<GfsTrace.Trace> {
         String before = "Before D, cs1 has %d records, cs2 has %d and cs3 has %d. "
                 .formatted(primary, replicas.records(2).size(), replicas.records(3).size());
         return Typed.set("Next, a client appends D, and two reads happen during its first attempt. Ann sees D on cs" + seenOn
-                        + ", and then Bob reads the whole chunk from any one replica. He counts its records, including duplicates "
+                        + ", and then Bob reads the whole chunk from any one replica. He counts the records, including duplicates "
                         + "but not gaps. Which counts can he get?",
                         List.of(primary + 1, seen + 1, unseen, unseen + 1))
                 .mistake(List.of(primary + 1, seen + 1, unseen + 1), "Ann has seen D, but it may not have reached cs" + other + " yet.")

@@ -148,7 +148,7 @@ public final class SpannerCommit implements Generator<SpannerCommit.Instance> {
 
     private static Figure figure(Instance it) {
         String interval = "[" + it.earliest + ", " + it.latest() + "]";
-        return new TimeFigure(List.of("A", "B", "C"), it.earliest - it.epsilon, it.earliest + 5 * it.epsilon)
+        return new TimeFigure(List.of("A", "B", "C"), it.earliest - it.epsilon, it.earliest + 5 * it.epsilon).axis("timestamp")
                 .bar(0, it.earliest, it.latest(), interval, Tone.WAIT)
                 .event(1, it.prepared.getFirst(), "prepare " + it.prepared.getFirst())
                 .event(2, it.prepared.getLast(), "prepare " + it.prepared.getLast())

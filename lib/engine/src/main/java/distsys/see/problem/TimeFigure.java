@@ -22,6 +22,7 @@ public final class TimeFigure {
     /** The lane and the time of each message's lower end. */
     private final List<List<Integer>> lowerEnds = new ArrayList<>();
     private int tick;
+    private String quantity = "time";
 
     /** Shows the times {@code from} to {@code until}, in any unit. */
     public TimeFigure(List<String> lanes, int from, int until) {
@@ -34,6 +35,12 @@ public final class TimeFigure {
     /** Adds a scale with a number every {@code tick} units. */
     public TimeFigure scale(int tick) {
         this.tick = tick;
+        return this;
+    }
+
+    /** Names the axis, if it shows something other than when things happen. */
+    public TimeFigure axis(String quantity) {
+        this.quantity = quantity;
         return this;
     }
 
@@ -77,7 +84,7 @@ public final class TimeFigure {
     public Figure figure(String text) {
         int bottom = y(lanes.size() - 1) + 24;
         return Figure.drawn(text, canvas -> {
-            canvas.text("axis", 0, bottom + 14, tick > 0 ? "time" : "time →");
+            canvas.text("axis", 0, bottom + 14, tick > 0 ? quantity : quantity + " →");
             for (int time = from; tick > 0 && time <= until; time += tick) {
                 canvas.line("grid", x(time), TOP - 10, x(time), bottom);
                 canvas.text("axis-mid", x(time), bottom + 14, String.valueOf(time));
