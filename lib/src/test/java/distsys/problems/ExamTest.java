@@ -119,7 +119,7 @@ class ExamTest {
         assertTrue(paperOf(anyOrderOf(2)).key("").contains("A dash"));
     }
 
-    /** Solved by any {@code steps} of four steps. */
+    /** Solved by any {@code steps} of the four steps. */
     private static Ordering anyOrderOf(int steps) {
         return new Ordering("Any?", List.of("a", "b", "c", "d"), taken -> taken.size() < steps
                 ? Ordering.Verdict.OPEN : Ordering.Verdict.SOLVED, "");

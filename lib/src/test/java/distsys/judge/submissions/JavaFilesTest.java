@@ -65,15 +65,16 @@ class JavaFilesTest {
         assertEquals(List.of(), Definitions.of(read(IMPORT + count, "enum Tick { ONE }")).notes("MyCount"));
         assertEquals(4, counted(IMPORT + count.replace("-> 4", "-> 3"), count, "enum Tick { ONE }"), "the last version counts");
         assertEquals(4, counted(IMPORT + "int step(Object o) { return switch (o) { case Tick.ONE -> 4; default -> 0; }; }\n"
-                + "int step() { return 0; }\nenum Tick { ONE }\n" + COUNT.formatted("step(Tick.ONE)")), "an overload is no version");
+                + "int step() { return 0; }\nenum Tick { ONE }\n" + COUNT.formatted("step(Tick.ONE)")),
+                "an overload is not a later version");
     }
 
     @Test @DisplayName("is saved as a cell that has only what it needs, in an order that compiles")
     void asCell() {
         String count = COUNT.formatted("Tick.values().length + 3");
-        var files = Definitions.of(read("import java.util.*;\n" + IMPORT + count, COUNT.formatted("4 +"),
+        var files = Definitions.of(read(COUNT.formatted("3"), "import java.util.*;\n" + IMPORT + count, COUNT.formatted("4 +"),
                 "import java.text.Format;\nclass Unused { }", "import no.such.Plot;\n" + IMPORT + "enum Tick { ONE }"));
-        assertEquals(IMPORT + "import java.text.Format;\nenum Tick { ONE }\n" + count.strip(), files.asCell("MyCount"));
+        assertEquals(IMPORT + "enum Tick { ONE }\n" + count.strip(), files.asCell("MyCount"));
     }
 
     @Test @DisplayName("still counts beside a broken draft, or a demo that uses its test")

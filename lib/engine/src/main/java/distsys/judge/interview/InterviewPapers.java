@@ -33,8 +33,8 @@ public record InterviewPapers(String lab, Interviewed.Plan<?> plan, List<Student
             the original does there. There may be several, and any of them counts.</li></ul>
             <p>In our runs, a ★ marks the last step at which the original code would have prevented
             that failure. Routine steps are left out, and the small print says what a step changed.
-            A numbered rule is one of the lesson's. A position such as log[1] is Java's, and counts
-            from 0.</p>
+            A numbered rule is one of the lesson's. The 1 in log[1] is a Java index, and those start
+            at 0.</p>
             """.formatted(POINTS);
     private static final String CSS = """
             article + article, .listing { break-before: page; }

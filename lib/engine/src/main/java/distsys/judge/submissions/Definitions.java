@@ -205,7 +205,7 @@ final class Definitions implements AutoCloseable {
 
     /**
      * Defines a member or an import. In Java files, order does not matter, but JShell refuses some uses of a type that is still to come,
-     * such as its constant in a {@code case}. So what it refuses gets another try, unless a later version has taken its place.
+     * such as its constant in a {@code case}. So what it refuses gets another try, unless it is a type with a later version.
      */
     private boolean isRefusedForNow(int piece) {
         if (files && defined.containsKey(piece) && hasLaterVersion(piece)) return false;
@@ -226,15 +226,15 @@ final class Definitions implements AutoCloseable {
         return defined.containsKey(piece) && shell.status(defined.get(piece)) == Snippet.Status.REJECTED;
     }
 
-    /**
-     * For files only: this class and all that it needs, in an order that a cell accepts. Here every file sees the imports of all, so the
-     * cell gets them too, but for those that every cell has.
-     */
+    /** For files only: this class and all that it needs, in an order that a cell accepts, with the imports that their files add. */
     String asCell(String name) {
-        List<Replay.Piece> compiled = IntStream.range(0, pieces.size()).filter(at -> !isRefused(at)).mapToObj(pieces::get).toList();
-        // The first cell has our own imports.
-        return Stream.concat(compiled.stream().filter(p -> p.imports() && p.cell() > 0), Replay.partsFirst(compiled, name).stream())
-                .map(Replay.Piece::ownText).filter(text -> !Imports.lines().contains(text)).distinct().collect(Collectors.joining("\n"));
+        List<Replay.Piece> parts = Replay.partsFirst(IntStream.range(0, pieces.size())
+                .filter(at -> !defined.containsKey(at) || isLive(defined.get(at))).mapToObj(pieces::get).toList(), name);
+        // Another file's imports could make names ambiguous in the notebook that loads this cell.
+        Stream<Replay.Piece> imports = IntStream.range(0, pieces.size()).filter(at -> !isRefused(at)).mapToObj(pieces::get)
+                .filter(p -> p.imports() && parts.stream().anyMatch(part -> part.cell() == p.cell()));
+        return Stream.concat(imports, parts.stream()).map(Replay.Piece::ownText).filter(text -> !Imports.lines().contains(text)).distinct()
+                .collect(Collectors.joining("\n"));
     }
 
     private enum State { DONE, THREW, WAITS }
