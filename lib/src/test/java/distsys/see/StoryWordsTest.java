@@ -138,14 +138,14 @@ class StoryWordsTest {
 
     @Test @DisplayName("are one sentence if a node fails as it starts")
     void blank() {
-        class Unwritten extends Node<String> {
+        class Failing extends Node<String> {
             @Override protected void start() {
-                throw new UnsupportedOperationException("not written yet");
+                throw new IllegalStateException("no configuration");
             }
 
             @Override protected void receive(NodeId from, String msg) {}
         }
-        Run<?> run = cluster(3, Unwritten::new).run(ms(10));
+        Run<?> run = cluster(3, Failing::new).run(ms(10));
         for (Shown shown : List.of(run.story().title("n0 leads"), run.beliefs())) {
             assertEquals(HtmlCard.sentence(shown.text()), shown.html());
             assertTrue(shown.text().startsWith("n0 at 0 ms, in start()"), shown.text());
