@@ -5,6 +5,20 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, expectAccessible, expectSeen, root, test } from '../fixtures.mjs';
 
+/** Runs in the page. Forces the race that `loadDrafts` in marking.js avoids, which is rare. */
+function loseStorageIfOpenedEarly() {
+  const { get } = Object.getOwnPropertyDescriptor(window, 'localStorage');
+  const query = navigator.locks.query.bind(navigator.locks);
+  let isCommitted = false, isLost = false;
+  navigator.locks.query = () => query().finally(() => { isCommitted = true; });
+  Object.defineProperty(window, 'localStorage', {
+    get() {
+      isLost ||= !isCommitted;
+      return isLost ? null : get.call(window);
+    },
+  });
+}
+
 test('marks survive a reload, are checked, and reach the gradebook', async ({ page }, info) => {
   const folder = info.outputPath();
   const grade = (...words) =>
@@ -15,6 +29,7 @@ test('marks survive a reload, are checked, and reach the gradebook', async ({ pa
       `By ${student} <img src=x onerror=alert(1)>`);
   }
   grade('in', '--exercise', '15-reading');
+  await page.addInitScript(loseStorageIfOpenedEarly);
   await page.goto(pathToFileURL(join(folder, 'in-graded/written/15-reading.html')).href);
   page.on('dialog', (dialog) => dialog.accept());
   const save = page.getByRole('button'), count = page.getByRole('status');

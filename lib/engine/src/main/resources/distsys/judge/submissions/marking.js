@@ -10,6 +10,7 @@ const downloaded = new Map();
 /** The forms whose answer has changed since it was marked, and whose mark was typed again. */
 const confirmed = new Set();
 let isDownloaded = true;
+let isStorageReady = false;
 
 const number = (text) => (text.trim() === '' ? '' : Number(text.trim().replace(',', '.')));
 const typed = ({ points, comment }) => [number(points.value), comment.value.trim()];
@@ -28,7 +29,7 @@ const key = (form) => `distsys-marks ${location.pathname} ${form.dataset.student
 
 function withStorage(use) {
   try {
-    use(localStorage);
+    if (isStorageReady) use(localStorage);
   } catch {
     // Without it, the warning on leaving the page still protects what was typed.
   }
@@ -111,9 +112,23 @@ function download() {
   next.hidden = false;
 }
 
+/**
+ * If a file: page touches localStorage before Chromium's browser process has committed the
+ * navigation, it silently gets an empty one that saves nothing: see IsRequestValid in
+ * content/browser/dom_storage/dom_storage_context_wrapper.cc. That process answers a query about
+ * locks only after the commit, so we wait for one.
+ */
+async function loadDrafts() {
+  await Promise.allSettled([navigator.locks?.query()]);
+  isStorageReady = true;
+  for (const form of forms) {
+    if (!isChanged(form)) restore(form);
+    remember(form);
+  }
+  refresh();
+}
+
 forms.forEach((form, index) => {
-  restore(form);
-  remember(form);
   form.addEventListener('input', () => {
     if ('outdated' in form.dataset) confirmed.add(form);
     isDownloaded = false;
@@ -131,3 +146,4 @@ addEventListener('beforeunload', (event) => {
   if (!isDownloaded && forms.some(isChanged)) event.preventDefault();
 });
 refresh();
+loadDrafts();
