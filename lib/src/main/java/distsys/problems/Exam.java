@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -31,6 +32,9 @@ final class Exam {
     /** A marker can look through this many right orders at a glance. */
     private static final int FEW_ORDERS = 16;
     private static final int WRONG_USE = 64;
+    /** Raft is most of its unit, so an exam on that unit should have one of these kinds. */
+    static final List<String> RAFT =
+            List.of("who-wins", "log-repair", "logs-arise", "log-run", "broken-raft");
 
     /** A place on the paper. The versions take its forms in turn. */
     record Slot(Kind kind, List<Generator<?>> forms) {
@@ -61,10 +65,15 @@ final class Exam {
                 .filter(kind -> units.contains(kind.unit()) || required.contains(kind.id()))
                 .toList();
         List<Slot> best = null;
-        for (int tries = 0; tries < MOST_DRAWS && (best == null || imbalance(best) > 0); tries++) {
+        ToIntFunction<List<Slot>> defects = drawn -> imbalance(drawn)
+                + (hasRaft(kinds.stream()) && !hasRaft(drawn.stream().map(Slot::kind)) ? 1 : 0);
+        int fewest = Integer.MAX_VALUE;
+        for (int tries = 0; tries < MOST_DRAWS && fewest > 0; tries++) {
             // Versions should differ in their changes, but a fair mix of verdicts matters more.
             draw(kinds, minutes, required, tries >= MOST_DRAWS / 2);
-            if (best == null || imbalance(slots) < imbalance(best)) best = List.copyOf(slots);
+            if (defects.applyAsInt(slots) >= fewest) continue;
+            best = List.copyOf(slots);
+            fewest = defects.applyAsInt(best);
         }
         slots.clear();
         slots.addAll(best);
@@ -113,6 +122,10 @@ final class Exam {
             long safe = argued.stream().filter(slot -> Variants.isSafe(slot.form(version))).count();
             return (int) Math.max(0, Math.abs(2 * safe - argued.size()) - 2);
         }).sum();
+    }
+
+    private static boolean hasRaft(Stream<Kind> kinds) {
+        return kinds.map(Kind::id).anyMatch(RAFT::contains);
     }
 
     /** All that these kinds offer, in random order, but with the units taking turns. */

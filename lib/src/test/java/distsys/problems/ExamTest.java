@@ -53,6 +53,15 @@ class ExamTest {
         }
     }
 
+    @Test void aFinalHasAProblemOnRaft() {
+        List<Kind> raft = Exam.RAFT.stream().map(Catalog::named).toList();
+        for (int seed = 1; seed <= Depth.of(100, 1_000); seed++) {
+            List<Slot> slots =
+                    new Exam(List.of(1, 2, 3, 4, 5), 120, List.of(), List.of(), seed).slots;
+            assertTrue(slots.stream().map(Slot::kind).anyMatch(raft::contains), "seed " + seed);
+        }
+    }
+
     private static long verdicts(List<Slot> slots, int version) {
         return slots.stream().filter(slot -> slot.kind().isArgued())
                 .map(slot -> Variants.isSafe(slot.form(version))).distinct().count();
