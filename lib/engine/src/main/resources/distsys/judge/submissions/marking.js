@@ -48,15 +48,18 @@ function remember(form) {
 
 /**
  * A draft is dropped if the gradebook has since got a mark from somewhere else. Of a draft for
- * another version of the answer, only the comment is kept.
+ * another version of the answer, only the comment is kept. What has just been typed stays.
  */
 function restore(form) {
+  const fill = (field, value) => {
+    if (field.value === field.defaultValue) field.value = value;
+  };
   withStorage((storage) => {
     const draft = JSON.parse(storage.getItem(key(form)));
     if (!draft?.bases.some((base) => same(base, inGradebook(form)))) return;
-    form.comment.value = draft.comment;
+    fill(form.comment, draft.comment);
     if (draft.answer !== form.dataset.answer) return;
-    form.points.value = draft.points;
+    fill(form.points, draft.points);
     if ('outdated' in form.dataset) confirmed.add(form);
     downloaded.set(form, draft.bases.slice(1));
   });
@@ -116,13 +119,13 @@ function download() {
  * If a file: page touches localStorage before Chromium's browser process has committed the
  * navigation, it silently gets an empty one that saves nothing: see IsRequestValid in
  * content/browser/dom_storage/dom_storage_context_wrapper.cc. That process answers a query about
- * locks only after the commit, so we wait for one.
+ * locks only after the commit, so we wait for its answer.
  */
 async function loadDrafts() {
   await Promise.allSettled([navigator.locks?.query()]);
   isStorageReady = true;
   for (const form of forms) {
-    if (!isChanged(form)) restore(form);
+    restore(form);
     remember(form);
   }
   refresh();
