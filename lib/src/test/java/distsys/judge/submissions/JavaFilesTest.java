@@ -77,6 +77,15 @@ class JavaFilesTest {
         assertEquals(IMPORT + "enum Tick { ONE }\n" + count.strip(), files.asCell("MyCount"));
     }
 
+    @Test @DisplayName("is saved with another file's import only if it relies on it")
+    void borrowedImports() {
+        String count = COUNT.formatted("new AtomicInteger(max(4, TEN.signum())).get()");
+        String needed = "import java.util.concurrent.atomic.*;\nimport static java.lang.Math.max;\n"
+                + "import static java.math.BigInteger.*;\n";
+        var files = Definitions.of(read(IMPORT + count, needed + "import java.text.*;\nimport java.time.Year;\nclass Other { }"));
+        assertEquals(IMPORT + needed + count.strip(), files.asCell("MyCount"));
+    }
+
     @Test @DisplayName("still counts beside a broken draft, or a demo that uses its test")
     void brokenBystander() {
         String count = IMPORT + "class MyCount implements MessageCount {\n    record Trip() { }\n"

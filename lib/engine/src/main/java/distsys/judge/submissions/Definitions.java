@@ -226,13 +226,16 @@ final class Definitions implements AutoCloseable {
         return defined.containsKey(piece) && shell.status(defined.get(piece)) == Snippet.Status.REJECTED;
     }
 
-    /** For files only: this class and all that it needs, in an order that a cell accepts, with the imports that their files add. */
+    /** For files only: this class and all that it needs, in an order that a cell accepts, with the imports that they rely on. */
     String asCell(String name) {
         List<Replay.Piece> parts = Replay.partsFirst(IntStream.range(0, pieces.size())
                 .filter(at -> !defined.containsKey(at) || isLive(defined.get(at))).mapToObj(pieces::get).toList(), name);
-        // Another file's imports could make names ambiguous in the notebook that loads this cell.
+        // Here every file sees the imports of all. One that the parts don't need could make names ambiguous in a notebook.
+        // Cell 0 holds our own imports.
+        Set<String> names = parts.stream().flatMap(part -> part.mentions().names().stream()).collect(Collectors.toSet());
         Stream<Replay.Piece> imports = IntStream.range(0, pieces.size()).filter(at -> !isRefused(at)).mapToObj(pieces::get)
-                .filter(p -> p.imports() && parts.stream().anyMatch(part -> part.cell() == p.cell()));
+                .filter(p -> p.imports() && (parts.stream().anyMatch(part -> part.cell() == p.cell())
+                        || p.cell() > 0 && ImportedNames.includeAny(p.source(), names)));
         return Stream.concat(imports, parts.stream()).map(Replay.Piece::ownText).filter(text -> !Imports.lines().contains(text)).distinct()
                 .collect(Collectors.joining("\n"));
     }
