@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -32,7 +31,7 @@ final class Exam {
     /** A marker can look through this many right orders at a glance. */
     private static final int FEW_ORDERS = 16;
     private static final int WRONG_USE = 64;
-    /** Raft is most of its unit, so an exam on that unit should have one of these kinds. */
+    /** Unit 4 is mostly about Raft, so an exam that covers it gets one of these kinds. */
     static final List<String> RAFT =
             List.of("who-wins", "log-repair", "logs-arise", "log-run", "broken-raft");
 
@@ -65,15 +64,10 @@ final class Exam {
                 .filter(kind -> units.contains(kind.unit()) || required.contains(kind.id()))
                 .toList();
         List<Slot> best = null;
-        ToIntFunction<List<Slot>> defects = drawn -> imbalance(drawn)
-                + (hasRaft(kinds.stream()) && !hasRaft(drawn.stream().map(Slot::kind)) ? 1 : 0);
-        int fewest = Integer.MAX_VALUE;
-        for (int tries = 0; tries < MOST_DRAWS && fewest > 0; tries++) {
+        for (int tries = 0; tries < MOST_DRAWS && (best == null || imbalance(best) > 0); tries++) {
             // Versions should differ in their changes, but a fair mix of verdicts matters more.
             draw(kinds, minutes, required, tries >= MOST_DRAWS / 2);
-            if (defects.applyAsInt(slots) >= fewest) continue;
-            best = List.copyOf(slots);
-            fewest = defects.applyAsInt(best);
+            if (best == null || imbalance(slots) < imbalance(best)) best = List.copyOf(slots);
         }
         slots.clear();
         slots.addAll(best);
@@ -98,10 +92,15 @@ final class Exam {
             throw new IllegalArgumentException("the problems that you ask for take " + minutes()
                     + " minutes; allow more time, or ask for fewer.");
         }
+        if (required.stream().noneMatch(RAFT::contains)) {
+            closed.stream().filter(slot -> RAFT.contains(slot.kind().id()))
+                    .filter(slot -> minutes() + slot.kind().minutes() <= minutes)
+                    .findFirst().ifPresent(slots::add);
+        }
         long share = Math.max(Catalog.ARGUED_MINUTES, Math.round(ARGUED_SHARE * minutes));
-        int requiredClosed = slots.stream().map(Slot::kind).filter(kind -> !kind.isArgued())
+        int reserved = slots.stream().map(Slot::kind).filter(kind -> !kind.isArgued())
                 .mapToInt(Kind::minutes).sum();
-        fill(argued, (int) Math.min(minutes, requiredClosed + share));
+        fill(argued, (int) Math.min(minutes, reserved + share));
         fill(closed, minutes);
         fill(argued, minutes);
         // No problem takes longer than a proposed change, so a gap of that size means none is left.
@@ -122,10 +121,6 @@ final class Exam {
             long safe = argued.stream().filter(slot -> Variants.isSafe(slot.form(version))).count();
             return (int) Math.max(0, Math.abs(2 * safe - argued.size()) - 2);
         }).sum();
-    }
-
-    private static boolean hasRaft(Stream<Kind> kinds) {
-        return kinds.map(Kind::id).anyMatch(RAFT::contains);
     }
 
     /** All that these kinds offer, in random order, but with the units taking turns. */

@@ -53,11 +53,11 @@ class ExamTest {
         }
     }
 
-    @Test void aFinalHasAProblemOnRaft() {
+    @Test void aFinalHasAProblemOnRaftEvenIfOthersUseUpTheUnitsShare() {
         List<Kind> raft = Exam.RAFT.stream().map(Catalog::named).toList();
-        for (int seed = 1; seed <= Depth.of(100, 1_000); seed++) {
-            List<Slot> slots =
-                    new Exam(List.of(1, 2, 3, 4, 5), 120, List.of(), List.of(), seed).slots;
+        for (int seed = 1; seed <= Depth.of(20, 1_000); seed++) {
+            List<Slot> slots = new Exam(List.of(1, 2, 3, 4, 5), 90, List.of("paxos", "flp"),
+                    List.of(), seed).slots;
             assertTrue(slots.stream().map(Slot::kind).anyMatch(raft::contains), "seed " + seed);
         }
     }
