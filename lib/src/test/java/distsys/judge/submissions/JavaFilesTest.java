@@ -77,13 +77,16 @@ class JavaFilesTest {
         assertEquals(IMPORT + "enum Tick { ONE }\n" + count.strip(), files.asCell("MyCount"));
     }
 
-    @Test @DisplayName("is saved with another file's import only if it relies on it")
+    @Test @DisplayName("is saved with another file's import if it may rely on it")
     void borrowedImports() {
-        String count = COUNT.formatted("new AtomicInteger(max(4, TEN.signum())).get()");
+        String count = COUNT.formatted("new AtomicInteger(max(4, TEN.signum())).get()")
+                .replace("{ public", "{ record Event(Timer timer) { } Event last; public");
+        String own = IMPORT + "import java.util.Timer;\n";
         String needed = "import java.util.concurrent.atomic.*;\nimport static java.lang.Math.max;\n"
                 + "import static java.math.BigInteger.*;\n";
-        var files = Definitions.of(read(IMPORT + count, needed + "import java.text.*;\nimport java.time.Year;\nclass Other { }"));
-        assertEquals(IMPORT + needed + count.strip(), files.asCell("MyCount"));
+        String unused = "/* a viewer */ import java.awt.*;\nimport javax.swing.*;\nimport java.time.Year;\n";
+        var files = Definitions.of(read(own + count, needed + unused + "class Other { }"));
+        assertEquals(own + needed + count.strip(), files.asCell("MyCount"));
     }
 
     @Test @DisplayName("still counts beside a broken draft, or a demo that uses its test")

@@ -230,14 +230,11 @@ final class Definitions implements AutoCloseable {
     String asCell(String name) {
         List<Replay.Piece> parts = Replay.partsFirst(IntStream.range(0, pieces.size())
                 .filter(at -> !defined.containsKey(at) || isLive(defined.get(at))).mapToObj(pieces::get).toList(), name);
-        // Here every file sees the imports of all. One that the parts don't need could make names ambiguous in a notebook.
-        // Cell 0 holds our own imports.
-        Set<String> names = parts.stream().flatMap(part -> part.mentions().names().stream()).collect(Collectors.toSet());
-        Stream<Replay.Piece> imports = IntStream.range(0, pieces.size()).filter(at -> !isRefused(at)).mapToObj(pieces::get)
-                .filter(p -> p.imports() && (parts.stream().anyMatch(part -> part.cell() == p.cell())
-                        || p.cell() > 0 && ImportedNames.includeAny(p.source(), names)));
-        return Stream.concat(imports, parts.stream()).map(Replay.Piece::ownText).filter(text -> !Imports.lines().contains(text)).distinct()
-                .collect(Collectors.joining("\n"));
+        // The first cell has our own imports.
+        List<Replay.Piece> imports = IntStream.range(0, pieces.size()).filter(at -> !isRefused(at)).mapToObj(pieces::get)
+                .filter(p -> p.imports() && p.cell() > 0).toList();
+        return Stream.concat(NeededImports.of(parts, imports).stream(), parts.stream()).map(Replay.Piece::ownText)
+                .filter(text -> !Imports.lines().contains(text)).distinct().collect(Collectors.joining("\n"));
     }
 
     private enum State { DONE, THREW, WAITS }
