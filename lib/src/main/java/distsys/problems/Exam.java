@@ -144,15 +144,20 @@ final class Exam {
                 .map(protocol -> new Slot(kind, draws.shuffled(protocol)));
     }
 
-    /** The unit that has had least of its share is next. */
+    /** A unit without any problem is next, or else the one that has had least of its share. */
     private void fill(List<Slot> offered, int limit) {
         while (true) {
             Slot next = offered.stream().filter(slot -> !slots.contains(slot))
                     .filter(slot -> minutes() + slot.kind().minutes() <= limit)
-                    .min(Comparator.comparing(slot -> covered(slot.kind()))).orElse(null);
+                    .min(Comparator.comparing((Slot slot) -> hasUnit(slot.kind().unit()))
+                            .thenComparing(slot -> covered(slot.kind()))).orElse(null);
             if (next == null) return;
             slots.add(next);
         }
+    }
+
+    private boolean hasUnit(int unit) {
+        return slots.stream().anyMatch(slot -> slot.kind().unit() == unit);
     }
 
     private int minutes() {

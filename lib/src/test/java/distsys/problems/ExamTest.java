@@ -53,12 +53,14 @@ class ExamTest {
         }
     }
 
-    @Test void aFinalHasAProblemOnRaftEvenIfOthersUseUpTheUnitsShare() {
+    @Test void requiredProblemsCrowdOutNeitherRaftNorAUnit() {
         List<Kind> raft = Exam.RAFT.stream().map(Catalog::named).toList();
         for (int seed = 1; seed <= Depth.of(20, 1_000); seed++) {
-            List<Slot> slots = new Exam(List.of(1, 2, 3, 4, 5), 90, List.of("paxos", "flp"),
+            List<Slot> slots = new Exam(List.of(1, 2, 3, 4, 5), 60, List.of("paxos", "flp"),
                     List.of(), seed).slots;
             assertTrue(slots.stream().map(Slot::kind).anyMatch(raft::contains), "seed " + seed);
+            assertEquals(5, slots.stream().map(slot -> slot.kind().unit()).distinct().count(),
+                    "seed " + seed);
         }
     }
 

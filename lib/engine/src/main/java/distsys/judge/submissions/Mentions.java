@@ -57,7 +57,7 @@ final class Mentions extends TreeScanner<Void, Void> {
     private static final Pattern WORD = Pattern.compile("[\\p{L}_$][\\p{L}\\p{N}_$]*");
     /** JShell allows them at the top, a method's body does not. */
     private static final Pattern MODIFIERS = Pattern.compile("^\\s*(?:(?:public|protected|private|static|final)\\s+)+");
-    /** What is called like this in a text that is no Java. */
+    /** A type declaration; group 1 is its name. */
     static final Pattern TYPE = Pattern.compile("\\b(?:class|record|enum|interface)\\s+([\\p{L}_$][\\p{L}\\p{N}_$]*)");
 
     /** Most of what a class hands in are the lesson's own cells, the same from everybody. */

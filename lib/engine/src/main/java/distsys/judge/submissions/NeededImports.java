@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The imports (JLS 7.5) to save with some parts of a submission. When it is checked, all its files
- * share their imports. But in a notebook, an import that is not needed can make names ambiguous.
+ * The imports (JLS 7.5) to save with some parts of a submission. While a submission is checked,
+ * its files share their imports. But in a notebook, an unneeded import can make names ambiguous.
  */
 final class NeededImports {
 
@@ -21,7 +21,7 @@ final class NeededImports {
 
     private NeededImports() {}
 
-    /** Those of the parts' own files, and those of other files that may supply a missing name. */
+    /** The imports of the parts' own files, plus any others that may supply a missing name. */
     static List<Piece> of(List<Piece> parts, List<Piece> imports) {
         List<Piece> own = imports.stream()
                 .filter(one -> parts.stream().anyMatch(part -> part.cell() == one.cell())).toList();
@@ -31,7 +31,7 @@ final class NeededImports {
             Mentions.TYPE.matcher(CellSources.code(part.source())).results()
                     .forEach(declared -> missing.remove(declared.group(1)));
         }
-        own.stream().map(NeededImports::parser).filter(Matcher::matches)
+        own.stream().map(NeededImports::matcher).filter(Matcher::matches)
                 .forEach(parsed -> missing.removeIf(name -> supplies(parsed, name)));
         return imports.stream().filter(one -> own.contains(one) || maySupply(one, missing))
                 .toList();
@@ -39,17 +39,18 @@ final class NeededImports {
 
     /** Also true if we cannot tell, as for a module or for all members of a type. */
     private static boolean maySupply(Piece declaration, Set<String> names) {
-        Matcher parsed = parser(declaration);
+        Matcher parsed = matcher(declaration);
         return !parsed.matches() || names.stream().anyMatch(name -> supplies(parsed, name));
     }
 
+    /** @param parsed has matched {@link #IMPORT} */
     private static boolean supplies(Matcher parsed, String name) {
         if (parsed.group("one") != null) return parsed.group("one").equals(name);
         String file = parsed.group("all").replace('.', '/') + "/" + name + ".class";
         return NeededImports.class.getClassLoader().getResource(file) != null;
     }
 
-    private static Matcher parser(Piece declaration) {
+    private static Matcher matcher(Piece declaration) {
         return IMPORT.matcher(CellSources.code(declaration.source()));
     }
 }
