@@ -64,10 +64,15 @@ final class Exam {
                 .filter(kind -> units.contains(kind.unit()) || required.contains(kind.id()))
                 .toList();
         List<Slot> best = null;
-        for (int tries = 0; tries < MOST_DRAWS && (best == null || imbalance(best) > 0); tries++) {
+        long fewest = Long.MAX_VALUE;
+        for (int tries = 0; tries < MOST_DRAWS && fewest > 0; tries++) {
             // Versions should differ in their changes, but a fair mix of verdicts matters more.
             draw(kinds, minutes, required, tries >= MOST_DRAWS / 2);
-            if (best == null || imbalance(slots) < imbalance(best)) best = List.copyOf(slots);
+            long defects = imbalance(slots) + unitsLeftOut(kinds);
+            if (defects < fewest) {
+                best = List.copyOf(slots);
+                fewest = defects;
+            }
         }
         slots.clear();
         slots.addAll(best);
@@ -123,6 +128,12 @@ final class Exam {
         }).sum();
     }
 
+    private long unitsLeftOut(List<Kind> offered) {
+        return offered.stream().map(Kind::unit).distinct()
+                .filter(unit -> slots.stream().noneMatch(slot -> slot.kind().unit() == unit))
+                .count();
+    }
+
     /** All that these kinds offer, in random order, but with the units taking turns. */
     private List<Slot> inTurn(List<Kind> kinds) {
         List<List<Slot>> units = draws.shuffled(kinds.stream().map(Kind::unit).distinct().toList())
@@ -144,20 +155,15 @@ final class Exam {
                 .map(protocol -> new Slot(kind, draws.shuffled(protocol)));
     }
 
-    /** A unit without any problem is next, or else the one that has had least of its share. */
+    /** The unit that has had least of its share is next. */
     private void fill(List<Slot> offered, int limit) {
         while (true) {
             Slot next = offered.stream().filter(slot -> !slots.contains(slot))
                     .filter(slot -> minutes() + slot.kind().minutes() <= limit)
-                    .min(Comparator.comparing((Slot slot) -> hasUnit(slot.kind().unit()))
-                            .thenComparing(slot -> covered(slot.kind()))).orElse(null);
+                    .min(Comparator.comparing(slot -> covered(slot.kind()))).orElse(null);
             if (next == null) return;
             slots.add(next);
         }
-    }
-
-    private boolean hasUnit(int unit) {
-        return slots.stream().anyMatch(slot -> slot.kind().unit() == unit);
     }
 
     private int minutes() {

@@ -64,6 +64,14 @@ class ExamTest {
         }
     }
 
+    @Test void aShorterFinalMayProposeAChangeFromAnyUnit() {
+        List<Integer> all = List.of(1, 2, 3, 4, 5);
+        assertEquals(all, IntStream.rangeClosed(1, 20).boxed()
+                .flatMap(seed -> new Exam(all, 90, List.of(), List.of(), seed).slots.stream())
+                .map(Slot::kind).filter(Kind::isArgued).map(Kind::unit).distinct().sorted()
+                .toList());
+    }
+
     private static long verdicts(List<Slot> slots, int version) {
         return slots.stream().filter(slot -> slot.kind().isArgued())
                 .map(slot -> Variants.isSafe(slot.form(version))).distinct().count();
