@@ -8,7 +8,7 @@ import java.util.List;
  * A crash inside a handler ({@code Fault.CrashInside}) loses all of them, unless the node's writes are torn.
  *
  * <p>A disk keeps a value as it was when it was written. Changing the original afterwards, or what {@link #read} returned, does not change
- * the disk. So a write or a read takes time in proportion to the value's size. What cannot be copied is shared, with a warning.
+ * the disk. So a write or a read takes time in proportion to the value's size. What cannot be copied is refused.
  *
  * <h2>What is copied</h2>
  *
@@ -16,24 +16,21 @@ import java.util.List;
  * its original, so make a constant, such as a no-op command, an enum or a record. Messages, by contrast, are not copied: changing one that
  * is in flight fails the run.
  *
- * <p>If a copy would behave differently, the disk shares the whole value and prints a warning. Later changes to that value then survive a
- * crash. This happens if the value holds:
+ * <p>If a copy would behave differently, the write throws, because later changes to a shared value would survive a crash. This
+ * happens if the value holds:
  * <ul>
  * <li>a comparator or a lambda that can reach something mutable, such as another field of its owner
  * <li>a {@code newSetFromMap} of a map with rules of its own, such as a size limit
- * <li>a node, a thread, or another class of the JDK whose fields cannot be read
+ * <li>a node, a thread, a {@code Random}, or another class of the JDK whose fields cannot be read
  * <li>mutable elements in a collection subclass that overrides the JDK's methods
  * <li>a {@code HashMap} or {@code HashSet} that its own elements refer to, if a copy would have another order
  * <li>anything mutable that is nested more than 200 records or collections deep
  * <li>a record whose constructor changes its arguments. A change deeper inside an argument goes unnoticed, and each copy repeats it.
+ * <li>a {@code subList}, a {@code descendingSet} or a map's entry, beside the collection that it shows or another that has its elements
  * </ul>
  *
- * <p>If the value holds a {@code Random}, only that part is shared. The same goes for a comparator that can reach something mutable, if the
- * value is just its collection or a record of that.
- *
  * <p>Some views go on showing their collection, if that is in the value too: a map's {@code keySet()} and {@code values()}, a reversed
- * list, and an unmodifiable or synchronized wrapper. Other views become values of their own, without a warning. Examples are a
- * {@code subList}, a {@code descendingSet}, a map's entry and a wrapper of an {@code EnumSet}.
+ * list, and an unmodifiable or synchronized wrapper. Without its collection, a view becomes a value of its own.
  */
 public interface Disk {
 
@@ -49,7 +46,8 @@ public interface Disk {
     /**
      * Writes {@code value}, which is not null, under {@code key}. Not durable before {@link #sync()}.
      *
-     * @throws Full if the disk has no room
+     * @throws Full                     if the disk has no room
+     * @throws IllegalArgumentException if the value cannot be copied
      */
     void write(String key, Object value);
 

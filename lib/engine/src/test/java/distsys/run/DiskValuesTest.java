@@ -5,9 +5,9 @@ import static distsys.Lab.explore;
 import static distsys.Lab.ms;
 import static distsys.Lab.seconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.Depth;
@@ -109,7 +109,7 @@ class DiskValuesTest {
     }
 
     @Test void aRestartInTheExplorerFindsWhatWasSynced() {
-        var search = explore(1, () -> new Vandal(Kinds.COMPARABLE, 40)).crashes(1).restarts(1)
+        var search = explore(1, () -> new Vandal(Kinds.COMPARABLE, 40)).crashes(1).restarts(1).crashesBetween()
                 .always("same", state -> !state.isUp(0) || state.node(0).differing.isEmpty())
                 .sometimes("restarted", state -> state.isUp(0) && state.node(0).hasRestarted);
         assertTrue(search.holds("same") && search.holds("restarted"));
@@ -125,7 +125,7 @@ class DiskValuesTest {
         final String name = "a";
     }
 
-    @Test void whatCannotChangeIsShared() {
+    @Test void whatCannotChangeIsRefused() {
         var fixed = new Pair(List.of(new Token(), UUID.fromString("0-0-0-0-1")), Map.of("a", Set.of(1)));
         assertSame(fixed, throughDisk(fixed));
         Pair mixed = throughDisk(new Pair(fixed, new ArrayList<>()));
@@ -160,12 +160,12 @@ class DiskValuesTest {
         assertEquals("[2, 1] [1, 2]", alone.keySet() + " " + held.keySet());
     }
 
-    @Test void aVeryLongChainIsSharedWithAWarning() {
+    @Test void aVeryLongChainIsRefused() {
         record Link(Object next) {}
         Object chain = new ArrayList<>();
         for (int i = 0; i < 200_000; i++) chain = new Link(chain);
         Object whole = chain;
-        assertNotEquals("", Printed.by(() -> assertSame(whole, throughDisk(whole))));
+        refusal(whole);
     }
 
     static final class Cell {
@@ -220,7 +220,7 @@ class DiskValuesTest {
     @Test void writingRunsNoOverridingMethod() {
         var log = new Journaled();
         log.add("a");
-        assertTrue(Printed.by(() -> throughDisk(log)).contains("cannot copy the Journaled"));
+        assertTrue(refusal(log).contains("cannot copy the Journaled"));
         assertEquals("[a] [a]", log + " " + log.journal);
     }
 
@@ -288,17 +288,17 @@ class DiskValuesTest {
         assertSame(disk, disk.<Pair>read("state", null).left());
     }
 
-    @Test void aRecordThatChangesItsMapInPlaceIsSharedWithAWarning() {
+    @Test void aRecordThatChangesItsMapInPlaceIsRefused() {
         record Bumped(Map<String, Integer> versions) {
             Bumped {
                 versions.merge("a", 1, Integer::sum);
             }
         }
         var saved = new Bumped(new TreeMap<>());
-        assertTrue(Printed.by(() -> assertEquals(Map.of("a", 1), throughDisk(saved).versions())).contains("its constructor"));
+        assertTrue(refusal(saved).contains("its constructor"));
     }
 
-    @Test void whatACopyWouldAlterIsSharedWithAWarning() {
+    @Test void whatACopyWouldAlterIsRefused() {
         record Framed(List<String> lines) {
             Framed {
                 lines.addFirst("header");
@@ -318,7 +318,7 @@ class DiskValuesTest {
         twins.addAll(List.of(new ArrayList<>(), new ArrayList<>()));
         for (Object value : List.of(new Framed(new ArrayList<>()), new Counted(new int[1]), new Reversed(new ArrayList<>(List.of(1, 2))),
                 twins)) {
-            assertNotEquals("", Printed.by(() -> assertSame(value, throughDisk(value))));
+            refusal(value);
         }
     }
 
@@ -372,23 +372,44 @@ class DiskValuesTest {
         @Override protected void receive(NodeId from, Object message) {}
     }
 
-    @Test void aSetThatIsSortedByItsOwnersFieldWorksAfterARestart() {
-        String printed = Printed.by(() ->
-                assertEquals("[jam, tea]", cluster(1, Scorer::new).crash(0, ms(50), ms(60)).run(ms(100)).orThrow().node(0).seen));
-        assertEquals("note: disk().write(\"board\", …) cannot copy the comparator in its value, so later changes to any part of the value "
-                + "will survive a crash without being written. Use a comparator that reads only the elements it compares, "
-                + "or save a List.\n", printed);
+    private static String refusal(Object value) {
+        return assertThrows(IllegalArgumentException.class, () -> throughDisk(value)).getMessage();
     }
 
-    @Test void aSetIsStillCopiedIfItsComparatorReadsOnlyWhatIsOutsideTheValue() {
+    @Test void aSetThatIsSortedByItsOwnersFieldFailsTheRun() {
+        String failure = cluster(1, Scorer::new).run().failure();
+        assertTrue(failure.contains("disk().write(\"board\", …) cannot copy the comparator in its value; use a comparator that reads only"), failure);
+    }
+
+    @Test void aViewThatWouldNoLongerShowItsCollectionIsRefused() {
+        var log = new ArrayList<>(List.of("a", "b"));
+        var sorted = new TreeSet<>(log);
+        var map = new TreeMap<>(Map.of("a", 1));
+        for (Pair both : List.of(new Pair(log, log.subList(1, 2)), new Pair(Collections.unmodifiableList(log.subList(0, 1)), log),
+                new Pair(sorted, sorted.descendingSet()), new Pair(sorted, sorted.headSet("b")),
+                new Pair(map, map.entrySet().iterator().next()))) {
+            assertTrue(refusal(both).contains("cannot copy the view of another collection"), both::toString);
+        }
+    }
+
+    @Test void aViewWithoutItsCollectionBecomesAValueOfItsOwn() {
+        var log = new ArrayList<>(List.of("a", "b"));
+        Pair copy = throughDisk(new Pair(log.subList(1, 2), new ArrayList<>(List.of("c"))));
+        log.set(1, "changed");
+        assertEquals(List.of("b"), copy.left());
+        throughDisk(new Pair(Collections.unmodifiableList(new ArrayList<>(log)), log));
+        throughDisk(new Pair(new TreeSet<>(log), new TreeSet<>(log)));
+    }
+
+    @Test void aSetWhoseComparatorReadsWhatIsOutsideTheValueIsRefused() {
         var order = new ArrayList<>(List.of("b", "a"));
         record Names(TreeSet<String> set) {}
         var names = new Names(new TreeSet<>(Comparator.comparingInt(order::indexOf)));
-        assertTrue(Printed.by(() -> assertNotSame(names.set(), throughDisk(names).set())).contains("cannot copy the comparator"));
+        assertTrue(refusal(names).contains("cannot copy the comparator"));
     }
 
     @SuppressWarnings("serial")
-    @Test void aWrapperWhoseCopyWouldLoseItsRulesIsShared() {
+    @Test void aWrapperWhoseCopyWouldLoseItsRulesIsRefused() {
         Set<Integer> bounded = Collections.newSetFromMap(new LinkedHashMap<>() {
             @Override protected boolean removeEldestEntry(Map.Entry<Integer, Boolean> eldest) {
                 return size() > 2;
@@ -396,7 +417,7 @@ class DiskValuesTest {
         });
         record Seen(Set<Integer> ids) {}
         var seen = new Seen(bounded);
-        assertNotEquals("", Printed.by(() -> assertSame(seen, throughDisk(seen))));
+        refusal(seen);
     }
 
     @Test void aViewShowsTheCopyOfItsCollection() {
@@ -424,11 +445,11 @@ class DiskValuesTest {
         assertEquals("{} [a, b] {b=0, a=0}", map + " " + copy.keys + " " + copy.newestFirst);
     }
 
-    @Test void aHashTableThatIsReorderedAndRefersToItselfIsShared() {
+    @Test void aHashTableThatIsReorderedAndRefersToItselfIsRefused() {
         record Group(Map<Integer, Object> members) {}
         var group = new Group(new HashMap<>(1_024));
         for (int key : List.of(17, 2)) group.members.put(key, new Object[] {group.members});
-        assertNotEquals("", Printed.by(() -> assertSame(group, throughDisk(group))));
+        refusal(group);
     }
 
     static final class Ranking {
@@ -442,11 +463,11 @@ class DiskValuesTest {
         }
     }
 
-    @Test void elementsThatCannotBeComparedUntilTheCopyIsFinishedAreNotLost() {
+    @Test void elementsThatCannotBeComparedUntilTheCopyIsFinishedAreRefused() {
         var ranking = new Ranking();
         for (int rank = 0; rank < 3; rank++) ranking.rank.put(ranking.new Item(), rank);
         ranking.order.addAll(ranking.rank.keySet());
-        assertNotEquals("", Printed.by(() -> assertSame(ranking, throughDisk(ranking))));
+        refusal(ranking);
     }
 
     @Test void aLambdaThatCapturesOnlyConstantsIsSharedSilently() {
@@ -456,24 +477,7 @@ class DiskValuesTest {
         assertEquals("", Printed.by(() -> assertNotSame(set, throughDisk(new Pair(set, size)).left())));
     }
 
-    static final class Gambler extends Node<Object> {
-        record State(Random dice, List<Integer> rolls) {}
-
-        final transient State state = new State(new Random(1), new ArrayList<>());
-
-        @Override protected void start() {
-            disk().write("state", state);
-            state.rolls().add(6);
-            State read = disk().read("state", null);
-            if (read.dice() != state.dice() || !read.rolls().isEmpty()) throw new AssertionError(read);
-        }
-
-        @Override protected void receive(NodeId from, Object message) {}
-    }
-
-    @Test void whatCannotBeCopiedIsSharedWithOneWarningEvenInASweep() {
-        String printed = Printed.by(() -> cluster(2, Gambler::new).seeds(1, 3).orThrow());
-        assertEquals("note: disk().write(\"state\", …) cannot copy the Random in its value, so later changes to it will survive a crash "
-                + "without being written. Save records, numbers, strings and collections of those instead.\n", printed);
+    @Test void aRandomGeneratorIsRefused() {
+        assertTrue(refusal(new Pair(new Random(1), new ArrayList<>())).contains("cannot copy the Random in its value; save records"));
     }
 }

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import distsys.Depth;
 import distsys.Printed;
 import distsys.run.wire.LostOrdering;
-import distsys.run.world.DiskValues;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -140,7 +139,7 @@ public enum ValueContract {
     /** Fails if the carrier is silent, but not faithful. */
     private boolean saysSo(Carrier carrier, ValueSample sample) {
         Object original = sample.make().get();
-        forgetWarnings(original.getClass());
+        forgetWarnings();
         var result = new AtomicReference<>();
         String said = Printed.by(() -> result.set(carried(carrier, original)));
         if (said.isEmpty()) {
@@ -148,9 +147,6 @@ public enum ValueContract {
             return false;
         }
         said.lines().forEach(line -> assertTrue(line.split(" ").length > 4, line));
-        if (this == DISK) {     // it shares the whole value, which then works as in plain Java
-            assertEquals(sample.use(sample.make().get()), sample.use(result.get()));
-        }
         return true;
     }
 
@@ -184,14 +180,11 @@ public enum ValueContract {
     }
 
     /** Each is printed only once in a JVM. */
-    private static void forgetWarnings(Class<?> type) {
+    private static void forgetWarnings() {
         try {
             var said = LostOrdering.class.getDeclaredField("SAID");
-            var warned = DiskValues.class.getDeclaredField("WARNED");
             said.setAccessible(true);
-            warned.setAccessible(true);
             ((Set<?>) said.get(null)).clear();
-            ((ClassValue<?>) warned.get(null)).remove(type);
         } catch (ReflectiveOperationException renamed) {
             throw new AssertionError(renamed);
         }

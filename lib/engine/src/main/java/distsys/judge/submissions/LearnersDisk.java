@@ -1,6 +1,7 @@
 package distsys.judge.submissions;
 
 import distsys.model.Disk;
+import distsys.run.world.DiskValues;
 import distsys.trace.Canon;
 import distsys.trace.copy.DeepCopy;
 import java.util.List;
@@ -40,7 +41,7 @@ final class LearnersDisk implements Disk {
     }
 
     @Override public void write(String key, Object value) {
-        var written = new Written(DeepCopy.of(Disk.value(key, value)));
+        var written = new Written(DiskValues.copy(key, Disk.value(key, value)));
         if (hasRoom) wire.tell(Child.WRITE_AHEAD, key, written);
         else if (Boolean.FALSE.equals(wire.ask(Child.WRITE, key, written))) throw new Full(key);
     }

@@ -1,41 +1,41 @@
 package distsys.run.world;
 
-import distsys.run.Prints;
 import distsys.trace.Canon;
 import distsys.trace.copy.DeepCopy;
-import java.util.ArrayList;
+import distsys.trace.copy.JdkViews;
 import java.util.Comparator;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** What a disk keeps of a value that is written to it. */
 public final class DiskValues {
 
-    /** By the class of a written value, the classes of its parts that have had their warning. A redefined class gets it again. */
-    private static final ClassValue<Set<String>> WARNED = new ClassValue<>() {
-        @Override protected Set<String> computeValue(Class<?> type) {
-            return ConcurrentHashMap.newKeySet();
-        }
-    };
-
     private DiskValues() {}
 
-    /** The value as it is now. If it cannot be copied faithfully it is shared, with a warning the first time. */
+    /**
+     * The value as it is now.
+     *
+     * @throws IllegalArgumentException if it cannot be copied faithfully. To share it instead would
+     *                                  let changes survive a crash without being written
+     */
     public static Object copy(String key, Object value) {
-        var parts = new ArrayList<Class<?>>(0);
-        Object copy = DeepCopy.of(value, parts::add);
-        for (Class<?> part : parts) {
-            if (!WARNED.get(value.getClass()).add(part.getName() + " " + (copy == value))) continue;
-            String name = part == Comparator.class ? "comparator" : part.isHidden() ? "lambda" : Canon.name(part);
-            Prints.note("disk", name, "disk().write(\"" + key + "\", …) cannot copy the " + name + " in its value, so later changes to "
-                    + (copy == value ? "any part of the value" : "it") + " will survive a crash without being written. " + advice(part));
-        }
-        return copy;
+        return DeepCopy.of(value, part -> {
+            throw new IllegalArgumentException("disk().write(\"" + key + "\", …) cannot copy the "
+                    + name(part) + " in its value; " + advice(part));
+        });
+    }
+
+    private static String name(Class<?> part) {
+        if (part == Comparator.class) return "comparator";
+        if (part == JdkViews.class) return "view of another collection";
+        return part.isHidden() ? "lambda" : Canon.name(part);
     }
 
     private static String advice(Class<?> part) {
-        if (part == Comparator.class) return "Use a comparator that reads only the elements it compares, or save a List.";
-        return part.isRecord() ? "A record is copied by its constructor, so check that this leaves its arguments unchanged."
-                : "Save records, numbers, strings and collections of those instead.";
+        if (part == Comparator.class) {
+            return "use a comparator that reads only the elements it compares, or save a List";
+        }
+        if (part == JdkViews.class) return "save a copy, such as List.copyOf(log.subList(…))";
+        return part.isRecord()
+                ? "a record is copied by its constructor, which must leave its arguments unchanged"
+                : "save records, numbers, strings and collections of those instead";
     }
 }

@@ -82,8 +82,9 @@ public final class DeepCopy {
     /**
      * A copy, or the value itself if nothing in it can change. Takes linear time.
      *
-     * @param uncopyable is given the class of a part that might change but cannot be copied, or {@code Comparator} for such an ordering.
-     *                   The result is then the value itself, unless that part cannot depend on the rest, and so is shared alone
+     * @param uncopyable is given the class of a part that might change but cannot be copied, {@code Comparator} for such an ordering,
+     *                   or {@link JdkViews} for a view that would no longer show another part. The result is then the value itself,
+     *                   unless that part cannot depend on the rest, and so is shared alone
      */
     @SuppressWarnings("unchecked")
     public static <T> T of(T value, Consumer<Class<?>> uncopyable) {
@@ -94,6 +95,7 @@ public final class DeepCopy {
             copier = new DeepCopy(Map.of());
             copy = copier.copyAll(value);
             Map<Object, JdkViews.Link> tied = JdkViews.tied(copier.views, copier.copies);
+            if (LooseViews.anyShowsAnotherPart(copier.copies, tied.keySet())) throw new Unfaithful(JdkViews.class);
             if (!tied.isEmpty()) copy = new DeepCopy(tied).copyAll(value);
         } catch (StackOverflowError | RuntimeException problem) {       // also from the program's hashCode, equals or compareTo
             uncopyable.accept(problem instanceof Unfaithful unfaithful ? unfaithful.part : value.getClass());

@@ -64,6 +64,12 @@ public final class JdkViews {
         return new JdkViews(List.of(other)).chain(view).stream().anyMatch(to -> to.shown == other);
     }
 
+    /** What is beneath this view's wrappers, as far as we can follow them. */
+    static Object unwrapped(Object view) {
+        List<Link> chain = new JdkViews(List.of()).chain(view);
+        return chain.isEmpty() ? view : chain.getLast().shown;
+    }
+
     /** Whether its fields refer to the collection or array that it shows. */
     static boolean isWrapper(Class<?> type) {
         return IS_WRAPPER.get(type);

@@ -148,7 +148,6 @@ class OrdinaryJavaTest {
 
             @Override protected void receive(NodeId from, Object msg) {
                 pending.add(future);
-                disk().write("pending", pending);
             }
         });
         var run = holding.seed(1).run();
