@@ -27,8 +27,6 @@ import distsys.run.search.FaultSource;
 import distsys.run.sim.Controls;
 import distsys.run.sim.Shrinker;
 import distsys.run.sim.Simulation;
-import distsys.run.sim.ThreadWatch.Escape;
-import distsys.run.world.Inspector;
 import distsys.see.view.Census;
 import distsys.trace.Plural;
 import distsys.trace.Trace;
@@ -39,6 +37,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
@@ -55,11 +54,10 @@ import java.util.stream.IntStream;
  *
  * <p>A statement such as {@code c.seed(9);} changes nothing. A notebook points that out, except inside a loop or a method.
  *
- * <p>Add all servers first, then the clients, then faults and claims. {@link #randomFaults} skips the servers that are added after it or
- * after the first client, and a note names them. {@link #always}, and a fault that chooses its node by role, skip the nodes added after
- * them; a note names the servers among these that have the same class as an earlier node. {@link #probe}, {@link #until(Predicate)} and
- * {@link #machine(Machine)} skip later nodes without a note. A note appears once per cell, or in a test once per JVM on {@code System.err},
- * and does not fail {@code orThrow()}.
+ * <p>Claims, probes and faults apply to the finished cluster, so it does not matter whether they come before or after a node. A function
+ * of the nodes sees every node of the class that it was written for. Its last parameter, {@code N... type}, is how the compiler names that
+ * class: leave it out. Only three things go by the order of the calls: the nodes' indices, {@link #machine(Machine)}, and the order of the
+ * faults in the plan, on which a seed's draws depend.
  *
  * <p>In the examples, {@code Chatter} and {@code Server} are node classes, and {@code run} is a {@link Run}.
  *
@@ -72,43 +70,42 @@ public final class Cluster<N extends Node<?>> {
     private final Settings settings;
     private final Supervision<N> wanted;
     private final DeferredFaults drawn;
-    private final List<Reach> reaches;
     private final boolean scripted;
 
     private Cluster(List<Supplier<? extends N>> factories, List<String> names, Settings settings, Supervision<N> wanted,
-                    DeferredFaults drawn, List<Reach> reaches, boolean scripted) {
+                    DeferredFaults drawn, boolean scripted) {
         this.factories = List.copyOf(factories);
         this.names = List.copyOf(names);
         this.settings = settings;
         this.wanted = wanted;
         this.drawn = drawn;
-        this.reaches = reaches;
         this.scripted = scripted;
     }
 
     static <N extends Node<?>> Cluster<N> of(int n, Supplier<? extends N> factory) {
         if (n < 1) throw new IllegalArgumentException("a cluster needs at least one node, not " + n);
         return new Cluster<>(java.util.Collections.nCopies(n, factory), List.of(), Settings.DEFAULT.withSeed(Long.getLong("distsys.seed", 1)), Supervision.none(),
-                DeferredFaults.NONE, List.of(), false);
+                DeferredFaults.NONE, false);
     }
 
     /** The cluster of what was explored. */
     static <N extends Node<?>> Cluster<N> of(List<NodeId> ids, List<? extends Supplier<? extends N>> factories) {
         List<String> names = ids.stream().map(NodeId::name).toList();
-        return new Cluster<>(List.copyOf(factories), names, Settings.DEFAULT, Supervision.none(), DeferredFaults.NONE, List.of(), true);       // there may be scripts among them
+        return new Cluster<>(List.copyOf(factories), names, Settings.DEFAULT, Supervision.none(), DeferredFaults.NONE, true);       // there may be scripts among them
     }
 
     /**
      * Adds {@code n} more nodes, which may be of another class. They come after those already there. Example: {@code cluster(3,
      * Chatter::new).with(2, Server::new)}
      */
+    @SuppressWarnings("unchecked")
     public Cluster<Node<?>> with(int n, Supplier<? extends Node<?>> factory) {
         var all = new ArrayList<Supplier<? extends Node<?>>>(factories);
         // Nodes are one group if one object makes them: see Context.group. Who is added by a call of its own is another group.
         boolean isKnown = factories.stream().anyMatch(known -> known == factory);
         Supplier<? extends Node<?>> own = isKnown ? (Supplier<Node<?>> & Serializable) () -> factory.get() : factory;
         for (int i = 0; i < n; i++) all.add(own);
-        return new Cluster<>(all, names, settings, wanted.among(factories.size()), drawn, reaches, scripted);
+        return new Cluster<>(all, names, settings, (Supervision<Node<?>>) wanted, drawn, scripted);
     }
 
     /**
@@ -122,7 +119,7 @@ public final class Cluster<N extends Node<?>> {
         for (NodeId id : ids()) all.add(id.name());
         all.add(name);
         var grown = with(1, new Scripted(program));
-        return new Cluster<>(grown.factories, List.of(), settings, grown.wanted, drawn, reaches, true).names(all.toArray(String[]::new));
+        return new Cluster<>(grown.factories, List.of(), settings, grown.wanted, drawn, true).names(all.toArray(String[]::new));
     }
 
     /**
@@ -149,7 +146,7 @@ public final class Cluster<N extends Node<?>> {
         for (String name : names) {
             if (!name.matches("[\\p{L}\\p{N}_.-]+")) throw new IllegalArgumentException("a node's name has letters, digits, - _ and . only, not \"" + name + "\"");
         }
-        return new Cluster<>(factories, all, settings, wanted, drawn, reaches, scripted);
+        return new Cluster<>(factories, all, settings, wanted, drawn, scripted);
     }
 
     /**
@@ -291,13 +288,11 @@ public final class Cluster<N extends Node<?>> {
     }
 
     /**
-     * Isolates the first node that has this role at {@code at}. Only the nodes added so far are asked; if none has the role, nothing
+     * Isolates the first node that has this role at {@code at}. If no node that is up has the role, nothing
      * happens. Example: {@code cluster(3, Chatter::new).partition(n -> n.leads, ms(400), ms(900))}
      */
     public Cluster<N> partition(Predicate<? super N> who, Duration at, Duration until) {
-        return aimed("partition(n -> …, …)", at, (Elsewhere.Sent<List<N>, Fault>) nodes -> IntStream.range(0, nodes.size())
-                .filter(i -> nodes.get(i) != null && who.test(nodes.get(i)))
-                .mapToObj(i -> new Fault.Partition(at, until, List.of(i))).findFirst().orElse(null));
+        return aimed(who, at, (Elsewhere.Sent<Integer, Fault>) node -> new Fault.Partition(at, until, List.of(node)));
     }
 
     /**
@@ -315,13 +310,12 @@ public final class Cluster<N extends Node<?>> {
     }
 
     /**
-     * Splits off the first server that has this role at {@code at}, while clients still reach it. Only the servers added so far are asked;
-     * if none has the role, nothing happens. Example: {@code cluster(3, Chatter::new).split(n -> n.leads, ms(400), ms(900))}
+     * Splits off the first server that has this role at {@code at}, while clients still reach it. If no server that is up has the role,
+     * nothing happens. Example: {@code cluster(3, Chatter::new).split(n -> n.leads, ms(400), ms(900))}
      */
-    @SuppressWarnings("unchecked")
     public Cluster<N> split(Predicate<? super N> who, Duration at, Duration until) {
-        var candidates = new Fault.Partition(at, until, splits().servers());
-        return deferring(drawn.and(new DeferredFaults.RoleSplit((Predicate<Node<?>>) who, candidates))).ofNodesSoFar("split(n -> …, …)");
+        var times = new Fault.Partition(at, until, splits().servers());
+        return deferring(drawn.and(new DeferredFaults.RoleSplit(new Role(who, factories.size()), times)));
     }
 
     /**
@@ -336,12 +330,11 @@ public final class Cluster<N extends Node<?>> {
     }
 
     /**
-     * Turns the partitions planned so far into {@linkplain #split splits}; use this when you check a history. A partition that names a
+     * Turns the partitions of the whole plan into {@linkplain #split splits}; use this when you check a history. A partition that names a
      * client or a role stays as it is. Example: {@code cluster(3, Chatter::new).randomFaults(seconds(2)).withSplits()}
      */
     public Cluster<N> withSplits() {
-        DeferredFaults.Plan before = wholePlan();
-        return replanned((seed, splits) -> splits.replacingPartitions(before.draw(seed, splits)));
+        return deferring(drawn.splitting());
     }
 
     /** The node crashes and does not come back. Example: {@code cluster(3, Chatter::new).crash(0, ms(400))} */
@@ -367,7 +360,7 @@ public final class Cluster<N extends Node<?>> {
     }
 
     /**
-     * The first node that has this role at {@code at} crashes, and does not come back. Only the nodes added so far are asked; if none has
+     * The first node that has this role at {@code at} crashes, and does not come back. If no node that is up has
      * the role, nothing happens. Example: {@code cluster(3, Chatter::new).crash(n -> n.leads, ms(400))}
      */
     public Cluster<N> crash(Predicate<? super N> who, Duration at) {
@@ -379,10 +372,7 @@ public final class Cluster<N extends Node<?>> {
      * n.leads, ms(400), ms(900))}
      */
     public Cluster<N> crash(Predicate<? super N> who, Duration at, Duration restart) {
-        return aimed("crash(n -> …, …)", at, (Elsewhere.Sent<List<N>, Fault>) nodes -> {
-            for (int i = 0; i < nodes.size(); i++) if (nodes.get(i) != null && who.test(nodes.get(i))) return new Fault.Crash(at, restart, i);
-            return null;
-        });
+        return aimed(who, at, (Elsewhere.Sent<Integer, Fault>) node -> new Fault.Crash(at, restart, node));
     }
 
     /**
@@ -390,12 +380,23 @@ public final class Cluster<N extends Node<?>> {
      * {@link Run#faults()}: a cluster with that plan, and the same seed, runs alike. Example: {@code cluster(3,
      * Chatter::new).fault(ms(400), nodes -> new distsys.run.Fault.Pause(ms(400), ms(900), nodes.getFirst().leads ? 0 : 1))}
      */
-    public Cluster<N> fault(Duration at, Function<? super List<N>, ? extends Fault> fault) {
-        return aimed("fault(…, nodes -> …)", at, fault);
+    @SafeVarargs
+    public final Cluster<N> fault(Duration at, Function<? super List<N>, ? extends Fault> fault, N... type) {
+        NodesOfType<N> seen = seen(type.getClass());
+        return wanting(wanted.with(new Supervision.Aimed<>(at, (Elsewhere.Sent<List<N>, Fault>) nodes -> fault.apply(seen.among(nodes)))));
     }
 
-    private Cluster<N> aimed(String call, Duration at, Function<? super List<N>, ? extends Fault> fault) {
-        return wanting(wanted.with(new Supervision.Aimed<>(at, fault))).ofNodesSoFar(call);
+    private Cluster<N> aimed(Predicate<? super N> who, Duration at, Function<Integer, Fault> fault) {
+        var role = new Role(who, factories.size());
+        return wanting(wanted.with(new Supervision.Aimed<>(at, (Elsewhere.Sent<List<N>, Fault>) nodes -> {
+            OptionalInt chosen = role.firstAmong(IntStream.range(0, nodes.size()), nodes);
+            return chosen.isEmpty() ? null : fault.apply(chosen.getAsInt());
+        })));
+    }
+
+    /** @param witness the class of the array that the compiler has passed for {@code N... type} */
+    private NodesOfType<N> seen(Class<?> witness) {
+        return new NodesOfType<>(witness.componentType(), factories.size());
     }
 
     /**
@@ -409,44 +410,34 @@ public final class Cluster<N extends Node<?>> {
 
     /**
      * Different faults for each seed, of every kind that a crash-tolerant protocol must survive: cuts, losses, crashes, pauses, slow links
-     * and disks, and clocks that go wrong. All are over at {@code end}. Clients are spared. So are servers that are added after a client or
-     * after this call, with a warning. Example: {@code cluster(3, Chatter::new).randomFaults(seconds(2))}
+     * and disks, and clocks that go wrong. All are over at {@code end}. Clients are spared. Example:
+     * {@code cluster(3, Chatter::new).randomFaults(seconds(2))}
      */
     public Cluster<N> randomFaults(Duration end) {
-        int nodes = (int) factories.stream().takeWhile(Cluster::makesServers).count();
-        return faults((LongFunction<List<Fault>> & Serializable) seed -> Swarm.plan(seed, nodes, end))
-                .reaching(Reach.ofRandomFaults(nodes));
+        return deferring(drawn.and((seed, splits) -> Swarm.plan(seed, splits.servers(), end)));
     }
 
     /**
-     * The crashes of the plan, those of {@link #randomFaults} included, fall inside handlers, not between them: between two messages, or
+     * The crashes of the whole plan, those of {@link #randomFaults} included, fall inside handlers, not between them: between two messages, or
      * between an answer and the sync that should have come before it. Where, is drawn for each seed. Example: {@code cluster(3,
      * Chatter::new).randomFaults(seconds(2)).crashesInside()}
      */
     public Cluster<N> crashesInside() {
-        DeferredFaults.Plan before = wholePlan();
-        return replanned((seed, splits) -> Swarm.inside(seed, before.draw(seed, splits)));
-    }
-
-    private DeferredFaults.Plan wholePlan() {
-        List<Fault> set = settings.faults();
-        DeferredFaults.Plan rest = drawn.plan();
-        return (seed, splits) -> DeferredFaults.both(set, rest.draw(seed, splits));
-    }
-
-    private Cluster<N> replanned(DeferredFaults.Plan whole) {
-        return set(settings.withFaults(List.of())).deferring(new DeferredFaults(whole, drawn.roles()));
+        return deferring(drawn.crashingInside());
     }
 
     /**
      * Ends a run at the first event after which this does not hold: {@link Run#failure()} says so, and pictures point at it. Example:
      * {@code cluster(3, Chatter::new).always("one leader", nodes -> nodes.stream().filter(n -> n.leads).count() <= 1)}
      */
-    public Cluster<N> always(String name, Predicate<? super List<N>> holds) {
+    @SafeVarargs
+    public final Cluster<N> always(String name, Predicate<? super List<N>> holds, N... type) {
         Objects.requireNonNull(holds, "always(name, …) needs to know what must hold: nodes -> …");
-        return wanting(wanted.with(new Supervision.Always<N>(name, (Predicate<List<N>> & Serializable)
-                nodes -> holds.test(nodes.contains(null) ? nodes.stream().filter(n -> n != null).toList() : nodes))))
-                .ofNodesSoFar("always(\"" + name + "\", …)");
+        NodesOfType<N> seen = seen(type.getClass());
+        return wanting(wanted.with(new Supervision.Always<N>(name, (Predicate<List<N>> & Serializable) all -> {
+            List<N> nodes = seen.among(all);
+            return holds.test(nodes.contains(null) ? nodes.stream().filter(n -> n != null).toList() : nodes);
+        })));
     }
 
     /** Adds faults to the plan. Example: {@code cluster(3, Chatter::new).fault(new distsys.run.Fault.Pause(ms(100), ms(300), 1))} */
@@ -460,8 +451,8 @@ public final class Cluster<N extends Node<?>> {
     }
 
     /**
-     * The run ends after {@code budget} scheduled events, such as deliveries and timers; {@value Settings#EVENTS} if not set. A trace has
-     * more, since it also lists what handlers do. Example: {@code cluster(3, Chatter::new).events(100_000)}
+     * The run ends after {@code budget} scheduled events, such as deliveries and timers; {@value Settings#EVENTS} if not set, and then
+     * {@link Run#orThrow} cannot vouch for a run that it ends. A trace has more, since it also lists what handlers do. Example: {@code cluster(3, Chatter::new).events(100_000)}
      */
     public Cluster<N> events(long budget) {
         return set(settings.withEvents(budget));
@@ -505,7 +496,14 @@ public final class Cluster<N extends Node<?>> {
      * Ends a run at the first event after which this is true of the nodes. The list has null for a node that has not started yet. Example:
      * {@code cluster(3, Chatter::new).until(nodes -> nodes.getFirst().heard > 10)}
      */
-    public Cluster<N> until(Predicate<? super List<N>> over) {
+    @SafeVarargs
+    public final Cluster<N> until(Predicate<? super List<N>> over, N... type) {
+        NodesOfType<N> seen = seen(type.getClass());
+        return wanting(wanted.until((Predicate<List<N>> & Serializable) nodes -> over.test(seen.among(nodes))));
+    }
+
+    /** For a finished cluster. */
+    Cluster<N> untilRunning(Supervision.OfRunning<N> over) {
         return wanting(wanted.until(over));
     }
 
@@ -513,8 +511,11 @@ public final class Cluster<N extends Node<?>> {
      * Computes {@code value} over all nodes every {@code every} of the run's time; see {@link Run#series}. Example: {@code cluster(3,
      * Chatter::new).probe("heard", ms(10), nodes -> nodes.getFirst().heard)}
      */
-    public Cluster<N> probe(String name, Duration every, ToDoubleFunction<List<N>> value) {
-        return wanting(wanted.with(new Probe<>(name, every, value)));
+    @SafeVarargs
+    public final Cluster<N> probe(String name, Duration every, ToDoubleFunction<List<N>> value, N... type) {
+        NodesOfType<N> seen = seen(type.getClass());
+        return wanting(wanted.with(new Probe<>(name, every,
+                (ToDoubleFunction<List<N>> & Serializable) nodes -> value.applyAsDouble(seen.among(nodes)))));
     }
 
     /** Runs for {@code time}. Example: {@code cluster(3, Chatter::new).run(seconds(2))} */
@@ -598,7 +599,7 @@ public final class Cluster<N extends Node<?>> {
     /**
      * The run in which just the events of {@code schedule} happen, in their order; its times are for display. It must be a trace of this
      * program, from whatever engine, or of one that does the same. Its faults are those that the trace tells of; if it holds no plan, those
-     * of this cluster. If the nodes draw random numbers, give this cluster the seed of the simulated run that it replays. Example:
+     * of this cluster, whose claims are judged on it. If the nodes draw random numbers, give this cluster the seed of the simulated run that it replays. Example:
      * {@code cluster(3, Chatter::new).replay(run.trace())}
      *
      * @throws IllegalArgumentException naming the first event that this program does not lead to
@@ -607,8 +608,9 @@ public final class Cluster<N extends Node<?>> {
         List<Fault> plan = FaultPlan.of(schedule);
         // A trace without fields does not carry its fault plan, so the faults are drawn again from the seed.
         Settings faulty = !plan.isEmpty() ? settings.withFaults(plan) : settings.states() ? settings : planned();
-        Simulation<N> simulation = Simulation.replaying(schedule, faulty, ids(), factories);
-        return Run.of(outcome(simulation), faulty).repeatedBy(_ -> replay(schedule));
+        Simulation<N> simulation = Simulation.replaying(schedule, faulty, ids(), factories, claims());
+        Outcome<N> outcome = outcome(simulation);
+        return Run.of(outcome, faulty).escaping(Escapes.of(simulation.escapes(), outcome.nodes())).repeatedBy(_ -> replay(schedule));
     }
 
     /**
@@ -624,7 +626,6 @@ public final class Cluster<N extends Node<?>> {
      * 1_000)}
      */
     public Sweep<N> seeds(long first, long last) {
-        warnOfSkippedServers();                             // here too, since the runs may take place in another JVM
         return new Sweep<>(this, first, last);
     }
 
@@ -641,7 +642,8 @@ public final class Cluster<N extends Node<?>> {
      */
     public FaultSearch<N> searchFaults(String goal, Predicate<? super List<N>> isMet) {
         Objects.requireNonNull(isMet, "searchFaults(goal, …) needs to know when the goal is met: nodes -> …");
-        boolean hasFaults = !settings.faults().isEmpty() || drawn != DeferredFaults.NONE || !wanted.aimed().isEmpty();
+        boolean hasFaults = !settings.faults().isEmpty() || !drawn.plans().isEmpty() || !drawn.roles().isEmpty()
+                || !wanted.aimed().isEmpty();
         if (hasFaults || wanted.over() != null || settings.until() != null) {
             throw new IllegalStateException("searchFaults(…) chooses the faults and the end of each run itself; leave out "
                     + (hasFaults ? "the cluster's own faults" : "until(…)"));
@@ -655,16 +657,14 @@ public final class Cluster<N extends Node<?>> {
 
     /** What a search has found, with room for its steps and, like the search, without probes. */
     Run<N> replay(FaultScript found, FaultModel model) {
-        var claims = new Supervision<N>(List.of(), wanted.always(), List.of(), null);
-        return wanting(claims).seed(found.runSeed()).faults(found.plan()).events(settings.events() + found.steps())
+        return wanting(claims()).deferring(DeferredFaults.NONE).seed(found.runSeed()).faults(found.plan()).events(settings.events() + found.steps())
                 .run(Duration.ofNanos(found.healed()).plus(model.recovery()));
     }
 
     /** One run of a search. It has no probes, which would take millions of samples in an outage of hours. */
-    Outcome<N> underFaults(FaultSource faults, FaultModel model, Predicate<List<N>> isMet) {
+    Run<N> underFaults(FaultSource faults, FaultModel model, Predicate<List<N>> isMet) {
         Settings own = planned().withKeep(Settings.KEEP, false).withStrict(false);
-        var claims = new Supervision<N>(List.of(), wanted.always(), List.of(), null);
-        var simulation = new Simulation<N>(faults.applyTo(own, model), ids(), factories, claims);
+        var simulation = new Simulation<N>(faults.applyTo(own, model), ids(), factories, claims());
         var controls = new Controls(simulation);
         controls.deferText();
         faults.attach(controls, model, isHealed -> {
@@ -673,7 +673,12 @@ public final class Cluster<N extends Node<?>> {
             for (int dead : faults.dead().reversed()) survivors.remove(dead);
             return isMet.test(survivors);
         });
-        return outcome(simulation);
+        Outcome<N> outcome = outcome(simulation);
+        return Run.of(outcome, own).escaping(Escapes.of(simulation.escapes(), outcome.nodes()));
+    }
+
+    private Supervision<N> claims() {
+        return new Supervision<>(List.of(), wanted.always(), List.of(), null);
     }
 
     Run<N> runQuietly(long seed) {
@@ -698,16 +703,7 @@ public final class Cluster<N extends Node<?>> {
             present("a distance", distance.others());
         }
         for (Uplink link : settings.uplinks()) present("a shared link", link.side());
-        warnOfSkippedServers();
-        return drawn == DeferredFaults.NONE ? settings : settings.withFaults(wholePlan().draw(settings.seed(), splits()));
-    }
-
-    private void warnOfSkippedServers() {
-        for (Reach reach : reaches) if (!reach.isTyped()) reach.warnBeforeRun(serversBeyond(reach));
-    }
-
-    private List<NodeId> serversBeyond(Reach reach) {
-        return IntStream.range(reach.count(), factories.size()).filter(i -> makesServers(factories.get(i))).mapToObj(this::id).toList();
+        return drawn == DeferredFaults.NONE ? settings : settings.withFaults(drawn.after(settings.faults(), settings.seed(), splits()));
     }
 
     private void present(String what, List<Integer> nodes) {
@@ -722,12 +718,9 @@ public final class Cluster<N extends Node<?>> {
     private Run<N> simulate(Settings s, Settings told, Consumer<Simulation<N>> ended) {
         var simulation = new Simulation<N>(s, ids(), factories, supervision());
         Outcome<N> outcome = outcome(simulation);
-        Inspector.meet(outcome.nodes());
-        for (Reach reach : reaches) if (reach.isTyped()) reach.warnAfterRun(serversBeyond(reach), outcome.nodes());
-        for (Escape escape : simulation.escapes()) ThreadNotes.warn(escape);
         ended.accept(simulation);
         Settings whole = told.withFaults(simulation.faults());
-        return Run.of(outcome, whole, new Again(s), simulation.laterSends())
+        return Run.of(outcome, whole, new Again(s), simulation.laterSends()).escaping(Escapes.of(simulation.escapes(), outcome.nodes()))
                 .repeatedBy(withFields -> simulate(s.withKeep(s.keep(), withFields && told.states()), told, _ -> { }));
     }
 
@@ -751,7 +744,7 @@ public final class Cluster<N extends Node<?>> {
         }
 
         @Override public Run<N> run(Settings changed) {
-            return new Cluster<>(factories, names, changed, wanted.withoutAimed(), DeferredFaults.NONE, List.of(), scripted).run();
+            return new Cluster<>(factories, names, changed, wanted.withoutAimed(), DeferredFaults.NONE, scripted).run();
         }
 
         @Override public List<String> claims() {
@@ -793,20 +786,12 @@ public final class Cluster<N extends Node<?>> {
         return index < names.size() ? new NodeId(index, names.get(index)) : NodeId.of(index);
     }
 
-    private Cluster<N> ofNodesSoFar(String call) {
-        return reaching(Reach.ofFunction(call, factories.size()));
-    }
-
-    private Cluster<N> reaching(Reach reach) {
-        return new Cluster<>(factories, names, settings, wanted, drawn, DeferredFaults.both(reaches, List.of(reach)), scripted);
-    }
-
     private Cluster<N> wanting(Supervision<N> wanted) {
-        return new Cluster<>(factories, names, settings, wanted, drawn, reaches, scripted);
+        return new Cluster<>(factories, names, settings, wanted, drawn, scripted);
     }
 
     private Cluster<N> deferring(DeferredFaults faults) {
-        return new Cluster<>(factories, names, settings, wanted, faults, reaches, scripted);
+        return new Cluster<>(factories, names, settings, wanted, faults, scripted);
     }
 
     private Supervision<N> supervision() {
@@ -835,7 +820,7 @@ public final class Cluster<N extends Node<?>> {
     }
 
     private Cluster<N> set(Settings settings) {
-        return new Cluster<>(factories, names, settings, wanted, drawn, reaches, scripted);
+        return new Cluster<>(factories, names, settings, wanted, drawn, scripted);
     }
 
     @Override public String toString() {

@@ -3,39 +3,68 @@ package distsys;
 import distsys.model.Node;
 import distsys.run.Fault;
 import distsys.run.Supervision;
+import distsys.run.Swarm;
 import java.io.Serializable;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 
-/** The faults that a cluster can name only when it runs, because they depend on its seed or on servers that may still be added. */
-record DeferredFaults(Plan plan, List<RoleSplit> roles) {
+/**
+ * The faults that a cluster can name only when it runs, because they depend on its seed or on
+ * nodes and faults that may still be added.
+ *
+ * @param withSplits    whether the whole plan's partitions become splits
+ * @param crashesInside whether its crashes fall inside handlers
+ */
+record DeferredFaults(List<Plan> plans, List<RoleSplit> roles, boolean withSplits,
+                      boolean crashesInside) {
 
-    static final DeferredFaults NONE = new DeferredFaults((_, _) -> List.of(), List.of());
+    static final DeferredFaults NONE = new DeferredFaults(List.of(), List.of(), false, false);
 
     interface Plan extends Serializable {
         List<Fault> draw(long seed, Splits splits);
     }
 
-    /** @param candidates the times of the split, and the nodes of which {@code who} may be asked */
-    record RoleSplit(Predicate<Node<?>> who, Fault.Partition candidates) {
+    /** @param times of the split, whose side is still to be chosen */
+    record RoleSplit(Role who, Fault.Partition times) {
         Fault choose(List<? extends Node<?>> nodes, Splits splits) {
-            return candidates.side().stream().filter(i -> nodes.get(i) != null && who.test(nodes.get(i))).findFirst()
-                    .map(i -> splits.of(new Fault.Partition(candidates.at(), candidates.until(), List.of(i)))).orElse(null);
+            OptionalInt chosen = who.firstAmong(splits.servers().stream().mapToInt(i -> i), nodes);
+            if (chosen.isEmpty()) return null;
+            List<Integer> side = List.of(chosen.getAsInt());
+            return splits.of(new Fault.Partition(times.at(), times.until(), side));
         }
     }
 
     DeferredFaults and(Plan more) {
-        return new DeferredFaults((seed, splits) -> both(plan.draw(seed, splits), more.draw(seed, splits)), roles);
+        return new DeferredFaults(both(plans, List.of(more)), roles, withSplits, crashesInside);
     }
 
     DeferredFaults and(RoleSplit role) {
-        return new DeferredFaults(plan, both(roles, List.of(role)));
+        return new DeferredFaults(plans, both(roles, List.of(role)), withSplits, crashesInside);
+    }
+
+    DeferredFaults splitting() {
+        return new DeferredFaults(plans, roles, true, crashesInside);
+    }
+
+    DeferredFaults crashingInside() {
+        return new DeferredFaults(plans, roles, withSplits, true);
+    }
+
+    /** The whole plan of one seed: the faults at fixed times, then those that are drawn. */
+    List<Fault> after(List<Fault> fixed, long seed, Splits splits) {
+        List<Fault> all = fixed;
+        for (Plan plan : plans) all = both(all, plan.draw(seed, splits));
+        if (withSplits) all = splits.replacingPartitions(all);
+        return crashesInside ? Swarm.inside(seed, all) : all;
     }
 
     <N extends Node<?>> Supervision<N> addedTo(Supervision<N> wanted, Splits splits) {
         Supervision<N> all = wanted;
-        for (RoleSplit role : roles) all = all.with(new Supervision.Aimed<N>(role.candidates().at(), nodes -> role.choose(nodes, splits)));
+        for (RoleSplit role : roles) {
+            all = all.with(new Supervision.Aimed<N>(role.times().at(),
+                    nodes -> role.choose(nodes, splits)));
+        }
         return all;
     }
 

@@ -3,20 +3,24 @@ package distsys;
 import distsys.model.Node;
 import distsys.run.Fault;
 import distsys.run.FaultModel;
-import distsys.run.Outcome;
-import distsys.run.Outcome.Ending;
 import distsys.run.Prints;
 import distsys.run.Supervision;
+import distsys.run.search.Chains;
 import distsys.run.search.FaultScript;
 import distsys.run.search.FaultSource;
 import distsys.run.search.FaultWords;
-import distsys.run.search.ScriptShrinker;
-import distsys.run.search.ScriptShrinker.Replayed;
 import distsys.run.search.Searcher;
+import distsys.run.search.Searcher.Attempt;
+import distsys.run.search.Searcher.Failed;
+import distsys.run.search.Searcher.Passed;
+import distsys.run.search.Searcher.Result;
+import distsys.run.search.Searcher.Unrepeatable;
 import distsys.see.Shown;
 import distsys.trace.Plural;
 import distsys.trace.Times;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -28,20 +32,21 @@ import java.util.function.Predicate;
 public final class FaultSearch<N extends Node<?>> implements Shown {
 
     static final long STEPS = 500_000;
+    /** One in this many steps goes to long outages. */
+    private static final int OUTAGE_SHARE = 5;
 
-    /** @param failure its kind; null if the run has met the goal */
-    private record Tried(String failure, long events) {}
+    /** How a run can miss its goal without failing. */
+    private enum Missed { TIME, EVENTS }
 
     private final Cluster<N> cluster;
     private final String goal;
     private final Predicate<? super List<N>> isMet;
     private final FaultModel model;
     private final long steps;
-    /** Null until the search has run. */
-    private Searcher searcher;
-    /** Null if no run has failed. */
-    private FaultScript found;
-    private Run<N> run;
+    /** Null until the search has run. A failure that repeats is in it with its script shrunk. */
+    private Result<Run<N>> result;
+    /** Why runs without a failure prove nothing; empty if all of them were simulated whole. */
+    private String doubt = "";
 
     FaultSearch(Cluster<N> cluster, String goal, Predicate<? super List<N>> isMet, FaultModel model,
                 long steps) {
@@ -52,11 +57,19 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
         this.steps = steps;
     }
 
-    /** The same search with only the faults of this model. */
+    /**
+     * The same search with only the faults of this model.
+     *
+     * @throws IllegalArgumentException if it allows no fault
+     */
     public FaultSearch<N> within(FaultModel allowed) {
         if (allowed.client() >= 0) {
             throw new IllegalArgumentException("only a check's search cues a client; in a cluster,"
                     + " let the client send its requests on a timer");
+        }
+        if (!allowed.allowsNodeFaults() && !allowed.allowsLinkFaults()) {
+            throw new IllegalArgumentException("this model allows no fault: a lost, late or"
+                    + " duplicated message needs two nodes, and a crash or a pause needs one");
         }
         return new FaultSearch<>(cluster, goal, isMet, allowed, steps);
     }
@@ -67,66 +80,94 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
         return new FaultSearch<>(cluster, goal, isMet, model, count);
     }
 
-    /** Whether some run has failed. If none has, that proves nothing. */
+    /** Whether some run has failed, even if that did not repeat. If not, that proves nothing. */
     public boolean failed() {
-        search();
-        return found != null;
-    }
-
-    /** The faults that the failure needs, on the seed of its {@link #run}; else empty. */
-    public List<Fault> faults() {
-        return failed() ? found.plan() : List.of();
+        return !(result() instanceof Passed);
     }
 
     /**
-     * The run that fails, with only those faults, and without probes.
+     * The faults that the failure needs, on the seed of its {@link #run}; else empty. If the
+     * failure did not repeat, they are all the faults of its run.
+     */
+    public List<Fault> faults() {
+        return failed() ? script().plan() : List.of();
+    }
+
+    /**
+     * The run that fails, with only those faults, and without probes. If the failure did not
+     * repeat, it is the run in which it was seen, which has no record of the nodes' fields.
      *
      * @throws IllegalStateException if none has failed
      */
     public Run<N> run() {
-        if (!failed()) throw new IllegalStateException("no run has failed; ask failed() first");
-        if (run == null) run = cluster.replay(found, model);
-        return run;
+        return switch (result()) {
+            case Failed<Run<N>> failed -> failed.failure();
+            case Unrepeatable<Run<N>> once -> once.failure();
+            case Passed<?> _ ->
+                    throw new IllegalStateException("no run has failed; ask failed() first");
+        };
     }
 
-    /** This search, or its failure as an exception. */
+    /**
+     * This search, if no run has failed.
+     *
+     * @throws Run.NodeFailure with the failure; or with "Cannot tell" if no fault had anything to
+     *                         strike, or if a node uses a thread or real time
+     */
     public FaultSearch<N> orThrow() {
-        if (failed()) throw new Run.NodeFailure(found.runSeed(), failure(), run().cause());
+        if (failed()) throw new Run.NodeFailure(script().runSeed(), failure(), run().cause());
+        if (!doubt.isEmpty()) throw new Run.NodeFailure(text(), null);
         return this;
     }
 
-    private void search() {
-        if (searcher != null) return;
-        var started = new Searcher(cluster.ownSeed(), steps, steps / 5);
-        try (var _ = Prints.leftOut("while faults were tried")) {
-            for (FaultSource faults = started.next(); faults != null; faults = started.next()) {
-                String kind = tryOut(faults).failure();
-                if (kind == null || !kind.equals(tryOut(faults.script()).failure())) continue;
-                found = ScriptShrinker.shrink(faults.script(), model.longest(), smaller -> {
-                    Tried again = tryOut(smaller);
-                    return new Replayed(kind.equals(again.failure()), again.events());
-                });
-                break;
-            }
-        }
-        searcher = started;
+    private FaultScript script() {
+        return result() instanceof Failed<?> failed ? failed.script()
+                : ((Unrepeatable<?>) result()).script();
     }
 
-    private Tried tryOut(FaultSource faults) {
+    private Result<Run<N>> result() {
+        if (result != null) return result;
+        var searcher = new Searcher<Run<N>>((faults, _) -> attempt(faults), FaultSearch::kindOf);
+        var chains = new Chains(cluster.ownSeed(), steps, steps / OUTAGE_SHARE);
+        try (var _ = Prints.leftOut("while faults were tried")) {
+            Result<Run<N>> found = searcher.search(chains, Set.of(goal), Set.of(goal)).get(goal);
+            if (found instanceof Passed<?> passed && !passed.couldStrike()) {
+                doubt = "Cannot tell: no fault had anything to strike, because the nodes "
+                        + model.network() + " of the model send each other no message.";
+            }
+            result = found instanceof Failed<Run<N>> failed ? shrunk(searcher, failed) : found;
+        }
+        return result;
+    }
+
+    private Result<Run<N>> shrunk(Searcher<Run<N>> searcher, Failed<Run<N>> failed) {
+        FaultScript script = searcher.shrink(goal, failed, model.longest());
+        Run<N> shown = cluster.replay(script, model);
+        // By chance, a failure that depends on something outside the run may repeat once.
+        boolean repeats = searcher.isAlike(failed.failure(), attempt(script).failures().get(goal))
+                && (shown.failed() || !failed.failure().failed());
+        return repeats ? new Failed<>(failed.runs(), script, shown)
+                : new Unrepeatable<>(failed.runs(), failed.script(), failed.failure());
+    }
+
+    private Attempt<Run<N>> attempt(FaultSource faults) {
         boolean[] hasRecovered = {false};
-        Outcome<N> outcome = cluster.underFaults(faults, model, nodes -> {
+        Run<N> run = cluster.underFaults(faults, model, nodes -> {
             hasRecovered[0] = isMet.test(nodes);
             return hasRecovered[0];
         });
-        return new Tried(hasRecovered[0] && outcome.failure() == null ? null : kindOf(outcome),
-                outcome.trace().total());
+        if (doubt.isEmpty()) doubt = run.escapes().doubt();
+        boolean passes = hasRecovered[0] && !run.failed();
+        return new Attempt<>(passes ? Map.of() : Map.of(goal, run), run.trace().total());
     }
 
-    private static String kindOf(Outcome<?> failed) {
-        if (failed.failure() == null) return failed.ending() == Ending.BUDGET ? "flood" : "late";
-        Throwable cause = failed.failure().cause();
-        return cause instanceof Supervision.Violated broken ? "always " + broken.claim()
-                : cause == null ? failed.failure().sentence() : cause.getClass().getName();
+    private static Object kindOf(Run<?> run) {
+        if (!run.failed()) return run.isCutShort() ? Missed.EVENTS : Missed.TIME;
+        return switch (run.cause()) {
+            case null -> run.failure();
+            case Supervision.Violated broken -> broken.claim();
+            default -> run.cause().getClass();
+        };
     }
 
     private String failure() {
@@ -136,20 +177,27 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
                         + (faults().isEmpty() ? "." : " after the last fault.");
         String what = run().failed() ? run().failure()
                 : "“" + goal + "” did not come true " + limit;
+        if (result() instanceof Unrepeatable) {
+            return what + "\nThe same seed and faults did not repeat this, so the program depends"
+                    + " on something outside the run: unseeded random numbers, the system clock,"
+                    + " identity hash codes, another thread, or state left from an earlier run.";
+        }
         long end = run().failed() ? run().trace().end() : Long.MAX_VALUE;
-        List<String> told = FaultWords.of(found, end, cluster.ids());
+        List<String> told = FaultWords.of(script(), end, cluster.ids());
         return what + (told.isEmpty() ? "\nThat takes no fault at all."
                 : "\nThat takes " + Plural.of(told.size(), "fault") + ":\n  "
                 + String.join("\n  ", told));
     }
 
     @Override public String text() {
-        if (!failed()) {
-            return "No failure in " + Plural.of(searcher.runs(), "run") + ": “" + goal
-                    + "” came true after the faults of each. A search samples, and proves nothing.";
+        int runs = result().runs();
+        if (failed()) {
+            return "Run " + Plural.number(runs) + " failed (seed " + script().runSeed() + "). "
+                    + failure() + "\nTo look at it, call .run().view() on this search.";
         }
-        return "Run " + Plural.number(searcher.runs()) + " failed (seed " + found.runSeed() + "). "
-                + failure() + "\nTo look at it, call .run().view() on this search.";
+        if (!doubt.isEmpty()) return doubt + " None of " + Plural.of(runs, "run") + " failed.";
+        return "No failure in " + Plural.of(runs, "run") + ": “" + goal
+                + "” came true after the faults of each. A search samples, and proves nothing.";
     }
 
     @Override public String toString() {

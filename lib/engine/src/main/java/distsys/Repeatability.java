@@ -1,7 +1,6 @@
 package distsys;
 
 import distsys.run.sim.Simulation;
-import distsys.run.sim.ThreadWatch.Escape;
 import distsys.see.Shown;
 import distsys.see.text.Words;
 import distsys.trace.Divergence;
@@ -10,9 +9,8 @@ import distsys.trace.Plural;
 import distsys.trace.Times;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.stream.Collectors;
 
 /**
  * Whether each seed gave the same run twice, and if not, the first event that differs: see {@link Sweep#repeatable}.
@@ -21,39 +19,34 @@ import java.util.Objects;
  * and it either compares values of the JDK and of libraries by their content or refuses them: see {@link distsys.model}.
  *
  * <p>Both runs share a JVM, so it cannot reveal what is fixed for a JVM's lifetime: the order of a {@code Set.of}, an enum's hash code, or
- * a random number in a static field. It can also miss a coarse reading of the system clock. To catch those, compare
- * {@code strict().run().digest()} from two JVMs.
+ * a random number in a static field. To catch those, compare {@code strict().run().digest()} from two JVMs.
  */
 public final class Repeatability implements Shown {
 
     /** How many characters of a long event are shown on each side of the difference. */
     private static final int CONTEXT = 80;
 
-    /** Two runs of one seed. {@code difference} is null if they are equal; {@code known} covers all runs of their node classes. */
-    record Pair(long seed, String difference, List<Escape> escapes, List<Escape> known) {}
+    /** Two runs of one seed. {@code difference} is null if they are equal. */
+    record Pair(long seed, String difference, List<String> escapes) {}
 
     private final int seeds;
     private final List<Pair> differing;
-    private final List<String> warnings, earlierPlaces;
+    private final List<String> warnings;
 
     Repeatability(List<Pair> pairs) {
         seeds = pairs.size();
         differing = pairs.stream().filter(pair -> pair.difference != null).toList();
-        var byPlace = new LinkedHashMap<String, String>();
-        for (Pair pair : pairs) pair.escapes.forEach(escape -> byPlace.putIfAbsent(escape.place(), escape.toString()));
-        warnings = List.copyOf(byPlace.values());
-        earlierPlaces = pairs.getFirst().known.stream().map(Escape::place).distinct().filter(place -> !byPlace.containsKey(place)).toList();
+        warnings = pairs.stream().map(Pair::escapes).filter(some -> !some.isEmpty()).findFirst().orElse(List.of());
     }
 
     static Pair runTwice(Cluster<?> strict, long seed) {
         var ended = new ArrayList<Simulation<?>>();
-        Run<?> first = strict.runQuietly(seed, ended::add), second = strict.runQuietly(seed, ended::add);
-        boolean isSame = first.digest().equals(second.digest())
-                && ended.getFirst().hiddenContents().isSameAs(ended.getLast().hiddenContents());
-        var escapes = ended.stream().flatMap(simulation -> simulation.escapes().stream());
-        if (isSame && !first.isViolation()) first.orThrow();                // a run that broke off early proves little
-        var known = first.nodes().stream().filter(Objects::nonNull).flatMap(node -> ThreadNotes.of(node.getClass()).stream()).distinct();
-        return new Pair(seed, isSame ? null : difference(first, second), escapes.distinct().toList(), known.toList());
+        Run<?> first = strict.runQuietly(seed, ended::add), second = strict.runQuietly(seed);
+        boolean isSame = first.digest().equals(second.digest());
+        if (isSame) ended.getFirst().requireKnownContent();
+        if (isSame && !first.isViolation()) first.unlessFailed();           // a run that broke off early proves little
+        List<String> escapes = first.escapes().sentences();
+        return new Pair(seed, isSame ? null : difference(first, second), escapes.isEmpty() ? second.escapes().sentences() : escapes);
     }
 
     private static String difference(Run<?> first, Run<?> second) {
@@ -85,19 +78,17 @@ public final class Repeatability implements Shown {
         return to < text.length() ? shown + "…" : shown;
     }
 
-    /** Whether both runs of every seed had the same events. {@link #warnings} do not count. */
+    /** Whether both runs of every seed had the same events, and there are no {@link #warnings}. */
     public boolean passes() {
-        return differing.isEmpty();
+        return differing.isEmpty() && warnings.isEmpty();
     }
 
     /**
-     * One warning for each place where a constructor or handler created a thread during these runs, even inside a jar. Threads that take
-     * turns through {@link distsys.model.Lifecycle#handOver} don't count. For a {@link distsys.hosting.HostNode}, ordinary runs and sweeps
-     * print the warning to {@code System.err} too, once per class and place.
+     * Why equal runs would prove nothing: one sentence for each place where a constructor or handler created a thread, even inside a jar,
+     * or else where a node's own code uses real time. Threads that take turns through {@link distsys.model.Lifecycle#handOver} don't count.
      *
      * <p>It misses work for a thread that already exists. A static pool, or the JDK's scheduler behind {@code orTimeout}, is noticed only
-     * in the run that creates its thread. If that was an earlier run of the same {@code HostNode} class, only the result's text mentions
-     * it.
+     * if a run of the same {@link distsys.hosting.HostNode} class has created its thread.
      *
      * <p>It also misses threads that don't inherit thread-locals, such as the common pool's workers behind {@code supplyAsync} and parallel
      * streams. If one of those uses the node during the run, the run fails. Nor does it see the threads that a client script or
@@ -110,7 +101,8 @@ public final class Repeatability implements Shown {
     /**
      * This result, if it {@linkplain #passes passes}.
      *
-     * @throws Run.NodeFailure with the first seed that does not repeat, and both versions of the first event that differs
+     * @throws Run.NodeFailure with the first seed that does not repeat, and both versions of the first event that differs; or with
+     *                         "Cannot tell"
      */
     public Repeatability orThrow() {
         if (!passes()) throw new Run.NodeFailure(text(), null);
@@ -118,14 +110,12 @@ public final class Repeatability implements Shown {
     }
 
     @Override public String text() {
-        String verdict = passes() ? "Repeatable in this JVM: " + Plural.of(seeds, "seed") + " ran twice, with the same events and contents."
+        String same = Plural.of(seeds, "seed") + " ran twice, with the same events and contents";
+        if (passes()) return "Repeatable in this JVM: " + same + ".";
+        String verdict = differing.isEmpty() ? "Cannot tell: " + same + ", but not everything was simulated."
                 : "Not repeatable on " + Plural.number(differing.size()) + " of " + Plural.of(seeds, "seed") + ". On seed "
                         + differing.getFirst().seed + ", " + differing.getFirst().difference;
-        var lines = new ArrayList<>(List.of(verdict));
-        warnings.forEach(warning -> lines.add("Warning: " + warning));
-        earlierPlaces.forEach(place -> lines.add("Note: an earlier run of the same node class created a thread in " + place
-                + ". If it belongs to a static pool, these runs may have used it too."));
-        return String.join("\n", lines);
+        return verdict + warnings.stream().map(warning -> "\n  " + warning).collect(Collectors.joining());
     }
 
     @Override public String toString() {

@@ -75,9 +75,11 @@ public final class Run<N extends Node<?>> implements Shown {
     private final Map<String, Long> laterSends;
     /** Null for a live run. */
     private final Repeat<N> repeat;
+    private final Escapes escapes;
     private Causality causality;
 
-    private Run(Outcome<N> outcome, Settings settings, Source<N> source, Map<String, Long> laterSends, Repeat<N> repeat) {
+    private Run(Outcome<N> outcome, Settings settings, Source<N> source, Map<String, Long> laterSends, Repeat<N> repeat, Escapes escapes) {
+        this.escapes = escapes;
         this.repeat = repeat;
         this.outcome = outcome;
         this.settings = settings;
@@ -94,11 +96,19 @@ public final class Run<N extends Node<?>> implements Shown {
     }
 
     static <N extends Node<?>> Run<N> of(Outcome<N> outcome, Settings settings, Source<N> source, Map<String, Long> laterSends) {
-        return new Run<>(outcome, settings, source, laterSends, null);
+        return new Run<>(outcome, settings, source, laterSends, null, Escapes.NONE);
     }
 
     Run<N> repeatedBy(Repeat<N> how) {
-        return new Run<>(outcome, settings, source, laterSends, how);
+        return new Run<>(outcome, settings, source, laterSends, how, escapes);
+    }
+
+    Run<N> escaping(Escapes seen) {
+        return new Run<>(outcome, settings, source, laterSends, repeat, seen);
+    }
+
+    Escapes escapes() {
+        return escapes;
     }
 
     /** Everything that happened, as data. Example: {@code run.trace()} */
@@ -118,7 +128,7 @@ public final class Run<N extends Node<?>> implements Shown {
 
     /** The same run, of whose nodes only the first {@code n} are to be looked at: those behind are no nodes of the program. */
     Run<N> first(int n, Source<N> repeating) {
-        return new Run<>(outcome.with(trace(), nodes().subList(0, n)), settings, repeating, laterSends, repeat);
+        return new Run<>(outcome.with(trace(), nodes().subList(0, n)), settings, repeating, laterSends, repeat, escapes);
     }
 
     /**
@@ -593,8 +603,27 @@ public final class Run<N extends Node<?>> implements Shown {
         return failed() ? outcome.failure().cause() : null;
     }
 
-    /** This run, or its failure as an exception. Example: {@code run.orThrow()} */
+    /**
+     * This run, if it has not failed and all of it was looked at. Example: {@code run.orThrow()}
+     *
+     * @throws NodeFailure with its failure; or with "Cannot tell" if the default budget of events has cut it short, or if a node uses a
+     *                     thread or real time. To accept such a run, ask {@link #failed} instead
+     */
     public Run<N> orThrow() {
+        String doubt = unlessFailed().doubt();
+        if (doubt.isEmpty()) return this;
+        throw new NodeFailure(seed(), doubt, null);
+    }
+
+    /** Why a run without a failure cannot vouch for its claims; empty if it can. */
+    private String doubt() {
+        if (!isCutShort() || settings.hasOwnBudget()) return escapes.doubt();
+        return String.format(Locale.ROOT, "Cannot tell: the run was cut short at %s, by the default budget of %,d events. Choose its end "
+                + "with until(…) or events(n).", Times.text(outcome.end()), settings.events());
+    }
+
+    /** This run, or its failure as an exception. */
+    Run<N> unlessFailed() {
         if (!failed()) return this;
         var thrown = new NodeFailure(seed(), failure(), outcome.failure().cause());
         throw hasFailingLine() ? ErrorViews.attach(thrown, this::debug) : thrown;
@@ -643,6 +672,8 @@ public final class Run<N extends Node<?>> implements Shown {
             case BUDGET -> String.format(Locale.ROOT, " It ended because its budget of %,d events was used up: more with .events(n).", settings.events());
             case FAILURE -> "";
         };
+        String doubt = failed() || source == null || source.claims().isEmpty() ? "" : doubt();
+        if (!doubt.isEmpty()) ending = "\n" + doubt;
         if (trace().isCutOff()) ending += String.format(Locale.ROOT, " Its trace keeps only the first %,d events.", events().size());
         return (failed() ? failure() + "\n" : "") + String.format(Locale.ROOT, "seed %d: %d %s, %,d events in %s; %,d messages sent, %,d delivered, %,d lost. Digest %s.%s",
                 seed(), nodes().size(), nodes().size() == 1 ? "node" : "nodes",

@@ -3,7 +3,6 @@ package distsys;
 import distsys.model.Node;
 import distsys.model.Steps;
 import distsys.run.Prints;
-import distsys.run.Supervision;
 import distsys.run.Thrown;
 import distsys.see.Chart;
 import distsys.see.touch.ErrorViews;
@@ -167,10 +166,10 @@ public final class Sweep<N extends Node<?>> {
         Run<N> run = cluster.fault(from.plusNanos(1), _ -> {
             isWatching.set(true);
             return null;
-        }).until((Supervision.OfRunning<N>) nodes -> {
+        }).untilRunning(nodes -> {
             if (isWatching.get() && reached.test(nodes)) isReached.set(true);
             return isReached.get();
-        }).runQuietly(seed).orThrow();
+        }).runQuietly(seed).unlessFailed();
         if (!isReached.get()) return Double.POSITIVE_INFINITY;
         run.trace().requireAll("when it ended");
         return (run.trace().end() - from.toNanos()) / 1e6;
@@ -214,9 +213,9 @@ public final class Sweep<N extends Node<?>> {
     }
 
     /**
-     * This sweep, if no run {@linkplain Run#failed fails}. Example: {@code cluster(3, Chatter::new).seeds(1, 1_000).orThrow()}
+     * This sweep, if every run passes {@link Run#orThrow}. Example: {@code cluster(3, Chatter::new).seeds(1, 1_000).orThrow()}
      *
-     * @throws Run.NodeFailure naming the first seed that does
+     * @throws Run.NodeFailure naming the first seed that does not
      */
     public Sweep<N> orThrow() {
         results((Elsewhere.Sent<Run<N>, Long>) run -> run.orThrow().seed());
@@ -363,7 +362,7 @@ public final class Sweep<N extends Node<?>> {
     private static <N extends Node<?>, T> LongFunction<T> ofRun(Cluster<N> cluster, Function<Run<N>, T> f, boolean includesFailures) {
         return seed -> {
             Run<N> run = cluster.runQuietly(seed);
-            if (!includesFailures && !run.isViolation()) run.orThrow();
+            if (!includesFailures && !run.isViolation()) run.unlessFailed();
             return f.apply(run);
         };
     }

@@ -95,11 +95,12 @@ class RepeatabilityTest {
         assertSays(assertThrows(Run.NodeFailure.class, () -> twice(_ -> Math.floorDiv(1, 0))), "seed 1:", "by zero");
     }
 
-    @Test void warnsOfThreadsThoughTheRunsAreEqual() {
+    @Test void cannotTellWithThreadsThoughTheRunsAreEqual() {
         for (Thread.Builder kind : List.of(Thread.ofPlatform(), Thread.ofVirtual())) {
-            var result = twice(_ -> kind.start(() -> { })).orThrow();
+            var result = twice(_ -> kind.start(() -> { }));
+            assertThrows(Run.NodeFailure.class, result::orThrow);
             assertEquals(1, result.warnings().size());
-            assertSays(result, "Warning: n0 created a thread in distsys.RepeatabilityTest.", "(RepeatabilityTest.java:");
+            assertSays(result, "Cannot tell", "n0 created a thread in distsys.RepeatabilityTest.", "(RepeatabilityTest.java:");
         }
     }
 
@@ -131,11 +132,11 @@ class RepeatabilityTest {
         System.setErr(new PrintStream(printed));
         try (var pool = Executors.newFixedThreadPool(2)) {
             var pooled = cluster(2, () -> new Pooled(pool));
-            pooled.run().orThrow();
+            assertSays(assertThrows(Run.NodeFailure.class, pooled.run()::orThrow), "Cannot tell: n0 created a thread");
             assertSays(printed, "note: n0 created a thread in distsys.RepeatabilityTest$Pooled.<init>");
             assertEquals(1, printed.toString().lines().count());
             var later = pooled.seeds(1, 1).repeatable();
-            assertEquals(List.of(), later.warnings());
+            assertThrows(Run.NodeFailure.class, later::orThrow);
             assertSays(later, "an earlier run of the same node class created a thread");
         } finally {
             System.setErr(err);

@@ -4,9 +4,6 @@ import distsys.model.Lifecycle;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.trace.Canon;
-import distsys.trace.hidden.ContentMarks;
-import distsys.trace.hidden.DigestedLine;
-import distsys.trace.hidden.Unmarked;
 
 /**
  * Lets any node record operations for {@code run.history()}, as a client script does with its calls. Each invocation and each result is a
@@ -71,8 +68,7 @@ public final class Operations {
         }
 
         private void log(String what, Object value) {
-            String text = Canon.text(value), unmarked = ContentMarks.mayBeIn(text) ? Canon.text(new Unmarked(value)) : text;
-            DigestedLine.log(node, line(what + text), line(what + unmarked));
+            Lifecycle.log(node, line(what + Canon.text(value)));
         }
 
         /** {@code ClientCalls} reads these lines, in saved runs too, so their format must not change. */

@@ -6,7 +6,6 @@ import distsys.judge.progress.Progress;
 import distsys.model.Steps;
 import distsys.run.CellSources;
 import distsys.run.world.Blame;
-import distsys.run.world.Warnings;
 import distsys.see.Shown;
 import distsys.see.touch.ErrorViews;
 import distsys.see.touch.Responders;
@@ -125,7 +124,6 @@ public final class Evaluation {
             Progress.here().runs(source);
             Responders.within(source);
             ErrorViews.begin();
-            Warnings.forget();
             Steps.beginCell();
             OVERLOADS.cellBegins(jshell, cellId, source);
             Object value = invoke(evaluator, jshell, source);

@@ -53,6 +53,16 @@ final class Inspection {
                 // a warning is not worth breaking a run for
             }
         }
+
+        @Override protected List<Call> calls(Class<?> node) {
+            var inspection = new Inspection(node);
+            try {
+                inspection.read(null);
+            } catch (IOException | ReflectiveOperationException | RuntimeException | LinkageError unreadable) {
+                // what was found up to there still counts
+            }
+            return List.copyOf(inspection.uncontrolled.values());
+        }
     }
 
     private static final Map<String, Object> SALTED = Map.of("java/util/Set", Set.of(1, 2), "java/util/Map", Map.of(1, 1, 2, 2));
@@ -71,6 +81,7 @@ final class Inspection {
     private final Map<String, Object> samples = new HashMap<>();
     /** One note of each kind, as in a cell. */
     private final Map<String, Runnable> notes = new TreeMap<>();
+    private final Map<String, Inspector.Call> uncontrolled = new TreeMap<>();
     /** By class in somebody else's jar: the first place that calls it. */
     private final Map<Class<?>, String> libraries = new LinkedHashMap<>();
 
@@ -79,13 +90,20 @@ final class Inspection {
     }
 
     private void of(Node<?> node) throws IOException, IllegalAccessException {
+        read(node);
+        notes.values().forEach(Runnable::run);
+        searchLibraries();
+    }
+
+    /** @param node gives the samples; null for none */
+    private void read(Node<?> node) throws IOException, IllegalAccessException {
         for (Class<?> type = start; isOwn(type); type = type.getSuperclass()) {
             // A static method counts only if it is called: a main method may well read the clock.
             for (MethodModel method : methods(type)) {
                 if (!method.flags().has(AccessFlag.STATIC)) reachOverride(type, method);
             }
             for (Field field : type.getDeclaredFields()) {
-                if (field.accessFlags().contains(AccessFlag.STATIC) || !field.trySetAccessible()) continue;
+                if (node == null || field.accessFlags().contains(AccessFlag.STATIC) || !field.trySetAccessible()) continue;
                 if (Order.unstable(field.get(node)) != null) samples.put(type.getName() + "." + field.getName(), field.get(node));
             }
         }
@@ -93,8 +111,6 @@ final class Inspection {
             known = samples.size();
             for (int i = 0; i < reached.size(); i++) new Reading(reached.get(i)).read();
         }
-        notes.values().forEach(Runnable::run);
-        searchLibraries();
     }
 
     private void searchLibraries() {
@@ -261,13 +277,26 @@ final class Inspection {
         private void check(ClassDesc target, String name, String type) {
             if (target.isArray()) return;
             String text = target.descriptorString(), owner = text.substring(1, text.length() - 1), kind = Calls.kind(owner, name, type);
-            if (kind != null && !Calls.hasExecutor(name, type)) notes.putIfAbsent(kind, () -> note(kind, Calls.what(owner, name)));
+            if (kind != null && !Calls.hasExecutor(name, type)) found(kind, Calls.what(owner, name));
             Class<?> called = owner.startsWith("distsys/") ? null : load(target);
             if (called != null && Jars.isForeign(called, start)) libraries.putIfAbsent(called, place);
         }
 
         private void pass(String callee, int arguments) {
             for (int i = arguments - 1; i >= 0; i--) remember(callee == null ? null : callee + i, pop());
+        }
+
+        private void found(String kind, String what) {
+            notes.putIfAbsent(kind, () -> note(kind, what));
+            String instead = switch (kind) {
+                case "clock" -> "now()";
+                case "random" -> "random()";
+                case "identity" -> null;
+                default -> "after(…)";
+            };
+            if (instead == null) return;
+            String sentence = place + " calls " + what + ", which no engine controls; use " + instead + " instead.";
+            uncontrolled.putIfAbsent(kind, new Inspector.Call(kind.equals("random"), sentence));
         }
 
         private void note(String kind, String what) {

@@ -25,8 +25,8 @@
  *     the line. That happens once no thread of the JVM has computed for two seconds. A run is watched only if the nodes' own code contains
  *     such a call, and it then moves to a virtual thread. Constructors, client scripts and {@code grade(…)} are never watched.
  * <li>If a node changes a static field, the run fails, unless the field is in a third-party jar.
- * <li>If a node creates a thread, even inside a jar, the result of {@code repeatable()} has a warning. For a {@code HostNode}, ordinary
- *     runs print it too.
+ * <li>If a node creates a thread, even inside a jar, or if its own code can read the wall clock, sleep or set a real-time timer, no verdict
+ *     passes: {@code orThrow()} throws "Cannot tell", and names the place. In the explorer, the same goes for unseeded random numbers.
  * <li>A node that has to release threads or files implements {@link distsys.model.Lifecycle.Stoppable}. Simulated runs and {@code live(…)}
  *     call it, but the explorer and processes do not.
  * <li>A field that cannot be shown appears as its type, such as {@code CompletableFuture(…)}. Declare it {@code transient} to hide it.
@@ -58,8 +58,8 @@
  * <ul>
  * <li>{@code Date} (including that of {@code java.sql}), {@code Time}, {@code Locale}, {@code InetAddress}, {@code InetSocketAddress},
  *     {@code UnixDomainSocketAddress} and {@code X500Principal} show their content in curly quotes, as in
- *     {@code Date(“2024-01-01T00:00:00Z”)}. Histories and {@code repeatable()} compare that content, and changing it after sending fails
- *     the run. Strict digests, message sizes and the pictures of a node's fields leave it out.
+ *     {@code Date(“2024-01-01T00:00:00Z”)}. Histories and strict digests cover that content, and changing it after sending fails
+ *     the run. The pictures of a node's fields leave it out.
  * <li>Other classes of the JDK or from a jar may keep their content in {@code transient} fields too, as Guava's multimaps do. They are
  *     recognized if they serialize themselves, or have {@code equals} and no other field. Their text is, for example,
  *     {@code HashMultimap(“?”)}. Histories and {@code repeatable()} reject them, and a change after sending goes unnoticed.

@@ -143,6 +143,18 @@ public final class FaultModel extends Copyable<FaultModel> {
         return failures;
     }
 
+    /** Whether some node can crash or pause. */
+    public boolean allowsNodeFaults() {
+        var kinds = EnumSet.of(Failure.CRASH, Failure.CRASH_IN_HANDLER, Failure.PAUSE);
+        return !mortal.isEmpty() && (mostDead > 0 || !Collections.disjoint(kinds, failures));
+    }
+
+    /** Whether some message can be lost, late or duplicated. */
+    public boolean allowsLinkFaults() {
+        var kinds = EnumSet.of(Failure.LOSS, Failure.DELAY, Failure.DUPLICATION);
+        return network.size() > 1 && !Collections.disjoint(kinds, failures);
+    }
+
     public Duration longest() {
         return longest;
     }

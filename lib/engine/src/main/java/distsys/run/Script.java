@@ -11,6 +11,7 @@ import distsys.trace.Canon;
 import distsys.trace.ClientCalls;
 import distsys.trace.Times;
 import java.time.Duration;
+import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -18,6 +19,9 @@ import java.util.function.Predicate;
 /**
  * A client whose program is sequential code. The code runs on a virtual thread of its own, handed the turn and handing it back:
  * exactly one thread of a simulation runs at any time, so the order of everything is as determined as with handlers.
+ *
+ * <p>A script that crashes stops where it is, and none of its {@code finally} blocks run. After a restart it begins again, unless it had
+ * ended.
  */
 public final class Script extends Node<Object> implements AutoCloseable {
 
@@ -35,7 +39,7 @@ public final class Script extends Node<Object> implements AutoCloseable {
 
     private final transient Consumer<? super Client> program;
     private transient Thread thread, engine;
-    private transient volatile boolean turn, abandoned;
+    private transient volatile boolean turn, abandoned, crashed;
     private transient Throwable thrown;
 
     private String doing = "not started";
@@ -44,7 +48,7 @@ public final class Script extends Node<Object> implements AutoCloseable {
     /** Which messages the current call ignores; null for none. */
     private transient Predicate<Object> skipped;
     private transient long waits;
-    private transient boolean waiting;
+    private transient boolean waiting, ended;
 
     public Script(Consumer<? super Client> program) {
         this.program = program;
@@ -55,8 +59,16 @@ public final class Script extends Node<Object> implements AutoCloseable {
         return program;
     }
 
+    /** Whether this node is a script that has run to its end. An engine keeps that instance when it restarts the node. */
+    public static boolean hasEnded(Node<?> node) {
+        return node instanceof Script script && script.ended;
+    }
+
     @Override protected void start() {
-        thread = Thread.ofVirtual().unstarted(Tape.sharedWith(this::body));
+        if (ended) return;
+        // A crashed script's thread never ends. It can be collected only if it belongs to an executor, which nothing else refers to: the
+        // JDK keeps track of all other virtual threads (JEP 444, "Observing virtual threads").
+        Executors.newThreadPerTaskExecutor(task -> thread = Thread.ofVirtual().unstarted(task)).execute(Tape.sharedWith(this::body));
         resume();
     }
 
@@ -72,11 +84,13 @@ public final class Script extends Node<Object> implements AutoCloseable {
     }
 
     private void body() {
+        while (!turn) LockSupport.park(this);
         var meter = Steps.meter();
         meter.begin(Steps.HANDLER_BUDGET);
         try {
             program.accept(new Face());
             doing = "done";
+            ended = true;
         } catch (Abandoned over) {
             // the run has ended; nobody waits for this thread
         } catch (Throwable t) {
@@ -97,7 +111,7 @@ public final class Script extends Node<Object> implements AutoCloseable {
         waiting = false;
         engine = Thread.currentThread();
         turn = true;
-        if (thread.getState() == Thread.State.NEW) thread.start(); else LockSupport.unpark(thread);
+        LockSupport.unpark(thread);
         boolean interrupted = false;
         while (turn) {
             LockSupport.park(this);
@@ -113,7 +127,7 @@ public final class Script extends Node<Object> implements AutoCloseable {
             throw new IllegalStateException("a client was used from another thread; for concurrent calls, add more clients");
         }
         waiting = true;
-        after(time, new Wake(++waits));
+        act(() -> after(time, new Wake(++waits)));
         var meter = Steps.meter();
         meter.end();
         turn = false;
@@ -121,6 +135,19 @@ public final class Script extends Node<Object> implements AutoCloseable {
         while (!turn && !abandoned) LockSupport.park(this);
         meter.begin(Steps.HANDLER_BUDGET);
         if (abandoned) throw new Abandoned();
+    }
+
+    /** An engine throws if the node crashes in this call. That goes to the engine's own thread, and the script stays here for good. */
+    private void act(Runnable call) {
+        try {
+            call.run();
+        } catch (Error error) {
+            if (!crashed) throw error;
+            thrown = error;
+            turn = false;
+            LockSupport.unpark(engine);
+            while (true) LockSupport.park(this);
+        }
     }
 
     /** What the script sees; apart from the node, whose methods of the same names are for subclasses only. */
@@ -132,7 +159,7 @@ public final class Script extends Node<Object> implements AutoCloseable {
             try (var _ = Tape.mute()) {
                 doing = "calling " + to + " " + Canon.text(request);
             }
-            send(to, request);
+            act(() -> send(to, request));
             await(patience);
             awaited = null;
             doing = "running";
@@ -150,7 +177,7 @@ public final class Script extends Node<Object> implements AutoCloseable {
         }
 
         @Override public void tell(NodeId to, Object message) {
-            send(to, message);
+            act(() -> send(to, message));
         }
 
         @Override public void pause(Duration time) {
@@ -168,7 +195,7 @@ public final class Script extends Node<Object> implements AutoCloseable {
         }
 
         @Override public void log(String text) {
-            Script.this.log(text);
+            act(() -> Script.this.log(text));
         }
 
         @Override public NodeId node(int index) {
@@ -176,14 +203,14 @@ public final class Script extends Node<Object> implements AutoCloseable {
         }
     }
 
-    /** The run is over, or the client crashed: the script ends where it stands. */
+    /** The node crashes, perhaps in the script's own send. Its thread is never woken again, since unwinding it would run its code. */
+    public void crash() {
+        crashed = true;
+    }
+
+    /** The run is over: the script ends where it stands. */
     @Override public void close() {
-        if (thread == null) return;
-        if (Thread.currentThread() == thread) {             // it crashes in its own send, which then throws
-            abandoned = true;
-            return;
-        }
-        Lifecycle.handOver(this, thread, this::unwind);     // its finally blocks may still log or send
+        if (thread != null && !crashed) Lifecycle.handOver(this, thread, this::unwind);     // its finally blocks may still log or send
     }
 
     private void unwind() {

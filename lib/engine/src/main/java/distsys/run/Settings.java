@@ -35,7 +35,7 @@ public final class Settings extends Copyable<Settings> {
     private List<Fault> faults = List.of();
     private Duration until;
     private long events = EVENTS;
-    private boolean changing;
+    private boolean hasOwnBudget, changing;
     private int keep = KEEP;
     private boolean states = true;
     private boolean strict;
@@ -198,7 +198,15 @@ public final class Settings extends Copyable<Settings> {
     }
 
     public Settings withEvents(long events) {
-        return with(copy -> copy.events = events);
+        return with(copy -> {
+            copy.events = events;
+            copy.hasOwnBudget = true;
+        });
+    }
+
+    /** Whether somebody has chosen the budget of events. */
+    public boolean hasOwnBudget() {
+        return hasOwnBudget;
     }
 
     /** How many events the trace keeps, from the start; 0: digest only. */

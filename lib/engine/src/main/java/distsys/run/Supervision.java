@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 
 /**
  * What is wanted of a simulated run beside its end: values sampled over its time, what must hold after every event, and faults that
@@ -82,18 +81,6 @@ public record Supervision<N extends Node<?>>(List<Probe<N>> probes, List<Always<
     /** The same without those faults: they are in the plan now. */
     public Supervision<N> withoutAimed() {
         return new Supervision<>(probes, always, List.of(), over);
-    }
-
-    /** The same for a cluster to which others were added behind the first {@code count}: what was asked of those is asked of them still. */
-    @SuppressWarnings("unchecked")
-    public Supervision<Node<?>> among(int count) {
-        UnaryOperator<List<Node<?>>> first = nodes -> nodes.subList(0, count);
-        return new Supervision<>(
-                probes.stream().map(p -> new Probe<Node<?>>(p.name(), p.every(),
-                        nodes -> p.value().applyAsDouble((List<N>) first.apply(nodes)))).toList(),
-                always.stream().map(a -> new Always<Node<?>>(a.name(), nodes -> a.holds().test((List<N>) first.apply(nodes)))).toList(),
-                aimed.stream().map(a -> new Aimed<Node<?>>(a.at(), nodes -> a.fault().apply((List<N>) first.apply(nodes)))).toList(),
-                over == null ? null : nodes -> over.test((List<N>) first.apply(nodes)));
     }
 
     private static <T> List<T> and(List<T> some, T one) {

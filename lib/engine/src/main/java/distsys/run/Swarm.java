@@ -5,6 +5,7 @@ import distsys.model.Keyed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Random fault plans. Swarm testing (Groce et al., "Swarm testing", ISSTA 2012): each seed draws first <em>which</em> kinds of fault
@@ -15,21 +16,21 @@ public final class Swarm {
     /** A kind of fault, given the chance, the nodes and the time. */
     @FunctionalInterface
     private interface Kind {
-        List<Fault> draw(Draws d, int nodes, long horizon);
+        List<Fault> draw(Draws d, List<Integer> nodes, long horizon);
     }
 
     private static final List<Kind> BENIGN = List.of(
             (d, n, h) -> one(s -> new Fault.Partition(s.at(), s.until(), side(d, n)), d, h),
-            (d, n, h) -> one(s -> new Fault.Cut(s.at(), s.until(), List.of(d.nextInt(n)), List.of(d.nextInt(n)), d.chance(0.5)), d, h),
+            (d, n, h) -> one(s -> new Fault.Cut(s.at(), s.until(), List.of(d.pick(n)), List.of(d.pick(n)), d.chance(0.5)), d, h),
             (d, n, h) -> swizzle(d, n, h),
             (d, n, h) -> one(s -> new Fault.Weather(s.at(), s.until(), d.nextDouble() * 0.3, d.nextDouble() * 0.3, millis(d.nextInt(50))), d, h),
-            (d, n, h) -> one(s -> new Fault.Crash(s.at(), s.until(), d.nextInt(n)), d, h),
-            (d, n, h) -> one(s -> new Fault.Pause(s.at(), s.until(), d.nextInt(n)), d, h),
-            (d, n, h) -> one(s -> new Fault.Slow(s.at(), s.until(), d.nextInt(n), millis(1 + d.nextInt(100))), d, h),
-            (d, n, h) -> one(s -> new Fault.DiskSlow(s.at(), s.until(), d.nextInt(n), millis(1 + d.nextInt(50))), d, h),
-            (d, n, h) -> one(s -> new Fault.ClockJump(s.at(), d.nextInt(n), millis(1 + d.nextInt(1_000))), d, h),
-            (d, n, h) -> one(s -> new Fault.ClockDrift(s.at(), d.nextInt(n), d.nextDouble() * 0.2 - 0.1), d, h),
-            (d, n, h) -> one(s -> new Fault.ClockStrobe(s.at(), s.until(), d.nextInt(n), millis(1 + d.nextInt(200)), millis(20 + d.nextInt(200))), d, h));
+            (d, n, h) -> one(s -> new Fault.Crash(s.at(), s.until(), d.pick(n)), d, h),
+            (d, n, h) -> one(s -> new Fault.Pause(s.at(), s.until(), d.pick(n)), d, h),
+            (d, n, h) -> one(s -> new Fault.Slow(s.at(), s.until(), d.pick(n), millis(1 + d.nextInt(100))), d, h),
+            (d, n, h) -> one(s -> new Fault.DiskSlow(s.at(), s.until(), d.pick(n), millis(1 + d.nextInt(50))), d, h),
+            (d, n, h) -> one(s -> new Fault.ClockJump(s.at(), d.pick(n), millis(1 + d.nextInt(1_000))), d, h),
+            (d, n, h) -> one(s -> new Fault.ClockDrift(s.at(), d.pick(n), d.nextDouble() * 0.2 - 0.1), d, h),
+            (d, n, h) -> one(s -> new Fault.ClockStrobe(s.at(), s.until(), d.pick(n), millis(1 + d.nextInt(200)), millis(20 + d.nextInt(200))), d, h));
 
     /** In a few messages of most protocols; later crashes would often come too late. */
     private static final int MOST_EFFECTS = 7;
@@ -44,6 +45,11 @@ public final class Swarm {
      * @param horizon every fault begins and ends before this time, so that a run may go on afterwards and must recover
      */
     public static List<Fault> plan(long seed, int nodes, Duration horizon) {
+        return plan(seed, IntStream.range(0, nodes).boxed().toList(), horizon);
+    }
+
+    /** The same for the nodes with these indices. */
+    public static List<Fault> plan(long seed, List<Integer> nodes, Duration horizon) {
         Keyed d = Keyed.stream(seed, 0x5A_A21, 0);
         var plan = new ArrayList<Fault>();
         for (Kind kind : BENIGN) {
@@ -64,9 +70,8 @@ public final class Swarm {
     }
 
     /** Swizzle-clogging, as FoundationDB does it: the links of some nodes clog one after the other and clear in another order. */
-    private static List<Fault> swizzle(Draws d, int n, long horizon) {
-        List<Integer> all = java.util.stream.IntStream.range(0, n).boxed().toList();
-        List<Integer> some = d.shuffled(all).subList(0, 1 + d.nextInt(n));
+    private static List<Fault> swizzle(Draws d, List<Integer> all, long horizon) {
+        List<Integer> some = d.shuffled(all).subList(0, 1 + d.nextInt(all.size()));
         Span whole = span(d, horizon);
         long length = whole.until().minus(whole.at()).toNanos();
         var clogs = new ArrayList<Fault>();
@@ -96,8 +101,7 @@ public final class Swarm {
         return Duration.ofMillis(n);
     }
 
-    private static List<Integer> side(Draws d, int n) {
-        List<Integer> all = java.util.stream.IntStream.range(0, n).boxed().toList();
-        return n < 2 ? all : d.shuffled(all).subList(0, 1 + d.nextInt(n - 1));
+    private static List<Integer> side(Draws d, List<Integer> all) {
+        return all.size() < 2 ? all : d.shuffled(all).subList(0, 1 + d.nextInt(all.size() - 1));
     }
 }

@@ -1,7 +1,6 @@
 package distsys.trace;
 
 import distsys.model.Keyed;
-import distsys.trace.hidden.ContentMarks;
 import distsys.trace.hidden.DigestedLine;
 
 /**
@@ -9,8 +8,7 @@ import distsys.trace.hidden.DigestedLine;
  * adds the payloads. Equal program, seed and settings give an equal digest, in any JVM.
  *
  * <p>A strict digest hashes the canonical text of every message and timer, and writing that text takes longer than the rest of an event.
- * Hashing the fields directly would change every strict digest that users have saved. The text costs nothing extra in a run that keeps its
- * events, and is written only once for a record without components.
+ * The text costs nothing extra in a run that keeps its events, and is written only once for a record without components.
  *
  * <p>A digest does not depend on how many events or fields a run keeps, with one exception. A strict digest depends on
  * {@code keeping(n)} if a node cancels a timer with a value that equals the timer's but has another text.
@@ -52,17 +50,17 @@ public final class Digest {
      */
     public void add(long time, Kind kind, int node, int from, int to, long type, Object payload, String written) {
         long where = (kind.ordinal() * 31L + node) * 0x1_0000_0001L + from * 0x9E37_79B9L + to;
-        long what = payload != null && strict ? type + content(unmarked(payload, written)) : type;
+        long what = payload != null && strict ? type + content(digested(payload, written)) : type;
         // Multiply and rotate after each word: the order of the events counts, not only their set.
         state = Long.rotateLeft((state ^ Keyed.mix(time + where * 0xD6E8FEB86659FD93L)) * 0x9FB21C651E98DF25L + what, 29);
     }
 
-    private static String unmarked(Object payload, String written) {
+    private static String digested(Object payload, String written) {
         if (payload instanceof LogLine line) {
             String digested = DigestedLine.of(line.text());
-            if (!digested.equals(line.text())) return Canon.unmarked(new LogLine(line.clock(), digested));
+            if (!digested.equals(line.text())) return Canon.text(new LogLine(line.clock(), digested));
         }
-        return written != null && !ContentMarks.mayBeIn(written) ? written : Canon.unmarked(payload);
+        return written != null ? written : Canon.text(payload);
     }
 
     /** The digest of all events so far. */

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A host node that runs a test's code when it boots. */
-final class Booting extends HostNode<Object> {
+class Booting extends HostNode<Object> {
 
     interface Program {
         void run(Booting node) throws Exception;
@@ -19,7 +19,7 @@ final class Booting extends HostNode<Object> {
     transient Runnable whenIdle = () -> { }, whenStopped = () -> { };
     private final transient Program program;
 
-    private Booting(Program program) {
+    Booting(Program program) {
         this.program = program;
     }
 

@@ -146,8 +146,10 @@ class HostNodeTest {
     }
 
     @Test void otherThreadsAreRejected() {
-        assertFails("used executor() from another thread",
-                n -> Thread.ofPlatform().start(new FutureTask<>(() -> n.executor().submit(() -> 1))).join());
+        Booting.Program escaping = n -> Thread.ofPlatform().start(new FutureTask<>(() -> n.executor().submit(() -> 1))).join();
+        // A class of its own, since no later run of a class that has created a thread can pass.
+        String failure = distsys.Lab.cluster(1, () -> new Booting(escaping) { }).run().failure();
+        assertTrue(failure.contains("used executor() from another thread"), failure);
     }
 
     @Test void nothingRunsAfterACrashThatTheLibraryCatches() {

@@ -42,7 +42,7 @@ class InspectionTest {
     }
 
     private static List<String> of(Supplier<Node<?>> node) {
-        return notes(() -> cluster(5, node).run().orThrow());
+        return notes(() -> assertEquals("", cluster(5, node).run().failure()));
     }
 
     @Test @DisplayName("gets the kernel's note when it iterates over Set.copyOf, once per class")

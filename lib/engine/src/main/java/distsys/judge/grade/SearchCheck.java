@@ -1,20 +1,24 @@
 package distsys.judge.grade;
 
+import distsys.run.FaultModel;
+import distsys.run.search.Chains;
 import distsys.run.search.FaultScript;
-import distsys.run.search.FaultSource;
 import distsys.run.search.FaultWords;
-import distsys.run.search.ScriptShrinker;
-import distsys.run.search.ScriptShrinker.Replayed;
 import distsys.run.search.Searcher;
+import distsys.run.search.Searcher.Attempt;
+import distsys.run.search.Searcher.Failed;
+import distsys.run.search.Searcher.Passed;
+import distsys.run.search.Searcher.Result;
+import distsys.run.search.Searcher.Unrepeatable;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Plural;
 import distsys.trace.Trace;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiConsumer;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -39,6 +43,9 @@ final class SearchCheck<T, R> implements Consumer<Trial<T>> {
     private static final int MOST_TOLD = 8;
     private static final Set<Kind> BEGINNINGS =
             Set.of(Kind.CRASH, Kind.CUT, Kind.PAUSE, Kind.FAULT);
+
+    private static final String DID_NOT_REPEAT = "The same faults did not cause this a second time,"
+            + " so your code depends on something that the seed does not control.";
 
     private final Search<T, R> search;
     private final String property;
@@ -75,31 +82,40 @@ final class SearchCheck<T, R> implements Consumer<Trial<T>> {
     long budget(Scope scope) {
         long seeds = IntStream.range(0, scope.runs())
                 .filter(i -> !leftOut.contains(scope.run(i).seed())).count();
-        return CODE_PER_STEP * (steps * seeds + ScriptShrinker.BUDGET);
+        return CODE_PER_STEP * (steps * seeds + Searcher.SHRINKING_BUDGET);
     }
+
+    /** The results by property, and the model whose faults they were found under. */
+    private record Found(Map<String, Result<Error>> results, FaultModel model) {}
 
     @Override public void accept(Trial<T> trial) {
         if (leftOut.contains(trial.seed())) return;
-        FaultScript found = trial.once(Search.class, () -> find(trial)).get(property);
-        if (found == null) return;
-        // A failure counts only if ordinary faults repeat it.
-        Trial<T> again = trial.within(found);
-        Error failure = replay(again);
-        if (failure == null) return;
-        trial.failsInSearch();
-        if (trial.isShown()) {
-            String id = Outcomes.idOf(failure);
-            found = ScriptShrinker.shrink(found, again.searched().model.longest(), smaller -> {
-                Trial<T> one = trial.within(smaller);
-                return new Replayed(isKind(id, replay(one)), one.events());
-            });
-            failure = replay(trial.shownWithin(found));
-            // A learner's field may be of a kind that cannot be shown.
-            if (!isKind(id, failure) && !trial.isIllustrated()) {
-                failure = replay(trial.within(found));
+        Found found = trial.once(Search.class, () -> find(trial));
+        switch (found.results().get(property)) {
+            case Passed<Error> _ -> { }
+            case Failed<Error> failed -> {
+                trial.failsInSearch();
+                if (trial.isShown()) showShrunk(trial, failed, found.model());
+                else report(failed.failure(), failed.script());
+            }
+            case Unrepeatable<Error> once -> {
+                trial.failsInSearch();
+                throw once.failure() instanceof Violation broken
+                        ? told(broken, once.script()).adding(DID_NOT_REPEAT) : once.failure();
             }
         }
-        report(failure, found);
+    }
+
+    private void showShrunk(Trial<T> trial, Failed<Error> failed, FaultModel model) {
+        var searcher = new Searcher<Error>(
+                (faults, claims) -> attempt(trial.within(faults), claims), Outcomes::idOf);
+        FaultScript script = searcher.shrink(property, failed, model.longest());
+        Error failure = replay(trial.shownWithin(script));
+        // A learner's field may be of a kind that cannot be shown.
+        if (!searcher.isAlike(failed.failure(), failure) && !trial.isIllustrated()) {
+            failure = replay(trial.within(script));
+        }
+        report(failure, script);
     }
 
     /** Judges a run that has been found before, to which a learner may have added faults. */
@@ -107,46 +123,48 @@ final class SearchCheck<T, R> implements Consumer<Trial<T>> {
         report(replay(trial.shownWithin(found)), found);
     }
 
-    private static boolean isKind(String id, Error failure) {
-        return failure != null && Outcomes.idOf(failure).equals(id);
-    }
-
     private static void report(Error failure, FaultScript found) {
         if (failure instanceof Violation broken) throw told(broken, found).foundBy(found);
         if (failure != null) throw failure;
     }
 
-    /** By property, the first run that fails it. */
-    private Map<String, FaultScript> find(Trial<T> trial) {
-        var found = new HashMap<String, FaultScript>();
-        Searcher searcher = searcher(trial, steps);
-        while (found.size() < search.claims.size()
-                && !(trial.isShown() && found.containsKey(property))) {
-            FaultSource faults = searcher.next();
-            if (faults == null) break;
+    private Found find(Trial<T> trial) {
+        var model = new AtomicReference<FaultModel>();
+        var searcher = new Searcher<Error>((faults, claims) -> {
             Trial<T> one = trial.within(faults);
             try {
-                R run = make(one);
-                if (!search.isFair.test(run)) continue;
-                search.claims.forEach((key, claim) -> {
-                    if (found.containsKey(key) || failure(claim, one, run) == null) return;
-                    found.put(key, faults.script());
-                });
-            } catch (Violation | LearnersFault stopped) {
-                if (!one.searched().isMade()) throw stopped;
-                if (stopped instanceof LearnersFault fault && fault.isHopeless()) throw fault;
-                search.claims.keySet().forEach(key -> found.putIfAbsent(key, faults.script()));
+                return attempt(one, claims);
             } finally {
+                model.set(one.searched().model);
                 trial.count(one);
             }
-        }
-        return found;
-    }
-
-    static Searcher searcher(Trial<?> trial, long steps) {
+        }, Outcomes::idOf);
         // A share of each seed's steps would be too small for a long outage, so a few get them all.
         boolean hasOutage = trial.seed() % PER_OUTAGE == 0;
-        return new Searcher(trial.seed(), steps, hasOutage ? steps * 9 / 10 : 0);
+        var chains = new Chains(trial.seed(), steps, hasOutage ? steps * 9 / 10 : 0);
+        Set<String> all = search.claims.keySet();
+        return new Found(searcher.search(chains, all, trial.isShown() ? Set.of(property) : all),
+                model.get());
+    }
+
+    /** Makes that trial's run, and judges these properties on it. */
+    private Attempt<Error> attempt(Trial<T> trial, Set<String> properties) {
+        var failures = new LinkedHashMap<String, Error>();
+        try {
+            R run = make(trial);
+            for (String key : search.isFair.test(run) ? properties : Set.<String>of()) {
+                try {
+                    search.claims.get(key).accept(trial, run);
+                } catch (Violation broken) {
+                    failures.put(key, broken);
+                }
+            }
+        } catch (Violation | LearnersFault stopped) {
+            if (!trial.searched().isMade()) throw stopped;
+            if (stopped instanceof LearnersFault fault && fault.isHopeless()) throw fault;
+            properties.forEach(key -> failures.putIfAbsent(key, stopped));
+        }
+        return new Attempt<>(failures, trial.events());
     }
 
     /** An answer may throw on what the task rules out, so that counts only in a fair run. */
@@ -168,23 +186,7 @@ final class SearchCheck<T, R> implements Consumer<Trial<T>> {
 
     /** Null if the property holds on that trial's run. */
     private Error replay(Trial<T> trial) {
-        try {
-            R run = make(trial);
-            if (!search.isFair.test(run)) return null;
-            return failure(search.claims.get(property), trial, run);
-        } catch (Violation | LearnersFault stopped) {
-            if (stopped instanceof LearnersFault fault && fault.isHopeless()) throw fault;
-            return stopped;
-        }
-    }
-
-    private Violation failure(BiConsumer<Trial<T>, R> claim, Trial<T> trial, R run) {
-        try {
-            claim.accept(trial, run);
-            return null;
-        } catch (Violation broken) {
-            return broken;
-        }
+        return attempt(trial, Set.of(property)).failures().get(property);
     }
 
     /** Names the faults, and puts their beginnings into the story. */

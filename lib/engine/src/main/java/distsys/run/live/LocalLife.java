@@ -32,7 +32,7 @@ final class LocalLife extends Life implements Context {
     private final Supplier<? extends Node<?>> factory;
     /** The incarnation before this one: handlers of one node never overlap, not even those of one that was killed. */
     private final Life before;
-    private Node<?> node;
+    private volatile Node<?> node;
     private final Disk disk;
     private long key, drawn;
     private volatile boolean stopped;
@@ -55,8 +55,14 @@ final class LocalLife extends Life implements Context {
         return node;
     }
 
+    @Override void kill() {
+        if (crashed && node instanceof Script script) script.crash();
+        super.kill();
+    }
+
     @Override void body() throws InterruptedException {
         if (before != null) before.join(Duration.ofDays(1));
+        if (before != null && before.node() instanceof Script script && Script.hasEnded(script)) node = script;
         handlerThread = Thread.currentThread();
         Steps.Meter meter = Steps.meter();
         try {
@@ -69,7 +75,7 @@ final class LocalLife extends Life implements Context {
                 }
             }
         } finally {
-            if (node instanceof Script script) script.close();
+            if (node instanceof Script script && !crashed) script.close();
             if (node instanceof Lifecycle.Stoppable stoppable) {
                 stopped = true;
                 Thread.interrupted();                   // a crash interrupts this thread, but the node may have to wait for its own
@@ -83,7 +89,7 @@ final class LocalLife extends Life implements Context {
         drawn = 0;
         try {
             if (job.what() == null) {
-                node = Lifecycle.create(this, factory);
+                if (!Script.hasEnded(node)) node = Lifecycle.create(this, factory);
                 Lifecycle.start(node);
             } else if (changed(job) instanceof String changed) {
                 run.fails(this, changed);

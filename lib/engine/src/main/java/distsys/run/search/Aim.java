@@ -4,12 +4,23 @@ import distsys.model.Draws;
 import distsys.run.FaultModel;
 import distsys.trace.Event;
 import distsys.trace.Kind;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Where the action of a run is, so that a fault can strike there. Nodes are given by index. */
 final class Aim {
 
     private static final int NOBODY = -1;
+
+    private enum Target { ACTOR, PARTNER, LEADER, ANYONE }
+
+    /** Each as often as its weight says. */
+    private static final List<Target> TARGETS = Stream.of(
+            Collections.nCopies(Policy.AT_ACTOR, Target.ACTOR),
+            Collections.nCopies(Policy.AT_PARTNER, Target.PARTNER),
+            Collections.nCopies(Policy.AT_LEADER, Target.LEADER),
+            Collections.nCopies(Policy.AT_ANYONE, Target.ANYONE)).flatMap(List::stream).toList();
 
     /** By node. */
     private final boolean[] isInNetwork, isInModel;
@@ -61,11 +72,11 @@ final class Aim {
 
     /** One of these nodes, most likely one that is involved. */
     int node(Draws draws, List<Integer> among) {
-        int chosen = switch (draws.nextInt(6)) {
-            case 0, 1 -> actor;
-            case 2 -> actor == sender ? receiver : sender;
-            case 3, 4 -> broadcaster;
-            default -> NOBODY;
+        int chosen = switch (draws.pick(TARGETS)) {
+            case ACTOR -> actor;
+            case PARTNER -> actor == sender ? receiver : sender;
+            case LEADER -> broadcaster;
+            case ANYONE -> NOBODY;
         };
         return among.contains(chosen) ? chosen : draws.pick(among);
     }

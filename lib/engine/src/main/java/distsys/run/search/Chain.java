@@ -8,6 +8,7 @@ import distsys.run.FaultModel;
 import distsys.run.FaultModel.Cue;
 import distsys.run.Settings;
 import distsys.run.search.OpenFaults.Open;
+import distsys.run.search.Policy.Tactic;
 import distsys.run.search.Style.Outage;
 import distsys.run.sim.Controls;
 import distsys.run.world.EventLog;
@@ -32,7 +33,7 @@ final class Chain implements FaultSource {
 
     private enum Phase { MOVES, SKIPPING, AFTERMATH, HEALED }
 
-    private final Searcher searcher;
+    private final Chains chains;
     private final Keyed draws;
     private final long seed, longSteps;
     private final List<Long> requests = new ArrayList<>();
@@ -53,8 +54,8 @@ final class Chain implements FaultSource {
     private long mostSteps, stepsToHeal, nextRequest = NEVER, healed = UNKNOWN;
 
     /** @param longSteps how many steps its simulated outage may take; 0 if it has none */
-    Chain(Searcher searcher, Keyed draws, long longSteps) {
-        this.searcher = searcher;
+    Chain(Chains chains, Keyed draws, long longSteps) {
+        this.chains = chains;
         this.draws = draws;
         this.longSteps = longSteps;
         seed = draws.nextLong() >>> 32;
@@ -84,19 +85,20 @@ final class Chain implements FaultSource {
         long now = run.simulation().now();
         if (style == null) begin();
         if (phase != Phase.HEALED) advance(now);
+        faults.goFirstIfNext();
         return FaultScript.hasRecovered(run, healed, goal)
                 || now - healed > model.recovery().toNanos();
     }
 
     /** The nodes have started, so even the first run knows some of their timeouts. */
     private void begin() {
-        style = Style.draw(draws, model, searcher.timeScales | run.timeScales(), longSteps > 0,
-                searcher.isShortLived());
+        style = Style.draw(draws, model, chains.timeScales | run.timeScales(), longSteps > 0,
+                chains.isShortLived());
         mostSteps = longSteps + style.tactic().mostSteps;
         moves = new Moves(draws, model, style, aim, faults, isFifo);
         if (style.load() > 0) planRequest(0);
-        if (style.tactic() == Tactic.SKIRMISH && draws.chance(0.5)) blockLinks();
-        await(Trigger.draw(draws, style, searcher.signals, 0, 0));
+        if (style.tactic() == Tactic.SKIRMISH && draws.chance(Policy.BEGIN_BLOCKED)) blockLinks();
+        await(Trigger.draw(draws, style, chains.signals, 0, 0));
     }
 
     /** A short exchange would often be over before the first move. */
@@ -141,7 +143,7 @@ final class Chain implements FaultSource {
         };
         if (name == null) return;
         if (e.isMessage()) faults.count(e, name);
-        int signal = searcher.signals.of(kind, name);
+        int signal = chains.signals.of(kind, name);
         if (trigger.hasSeenItsSignal()) return;             // the aim stays on that event
         aim.note(e, name);
         trigger.notice(signal);
@@ -160,21 +162,26 @@ final class Chain implements FaultSource {
         } else {
             chooseEnd(moves.make(move), move, now);
         }
-        await(Trigger.draw(draws, style, searcher.signals, now, run.steps()));
+        await(Trigger.draw(draws, style, chains.signals, now, run.steps()));
     }
 
     private void chooseEnd(List<Open> begun, Move move, long now) {
         if (begun.isEmpty()) return;
-        boolean stays = begun.getFirst().isEndedByAnEcho()
-                || (style.outage() == Outage.NONE ? move == Move.SPLIT && draws.chance(0.85)
-                : movesMade == style.length() || draws.chance(0.5));
-        boolean isByMoves = !stays && draws.chance(style.tactic().endedByMoves);
+        boolean stays = begun.getFirst().isEndedByAnEcho() || staysOpen(move);
+        boolean isByMoves = !stays && draws.chance(Policy.END_AT_MOVE.in(style.tactic()));
         int lastMove = isByMoves ? movesMade + (int) logScale(draws, 1, 9) : Integer.MAX_VALUE;
         long end = now + (stays || isByMoves ? style.longest() : style.duration(draws));
         for (Open fault : begun) {
             fault.endsAtMove = lastMove;
             faults.endBy(fault, end);
         }
+    }
+
+    private boolean staysOpen(Move move) {
+        if (style.outage() == Outage.NONE) {
+            return move == Move.SPLIT && draws.chance(Policy.KEEP_SPLIT);
+        }
+        return movesMade == style.length() || draws.chance(Policy.KEEP_FOR_OUTAGE);
     }
 
     /** The last faults need time to do their harm. */
@@ -239,6 +246,11 @@ final class Chain implements FaultSource {
     /** Whether the program finished before the chain did. */
     boolean hasRunDry() {
         return idleMoves > IDLE_MOVES;
+    }
+
+    /** Whether a fault of the model had anything to strike. */
+    boolean couldStrike() {
+        return model.allowsNodeFaults() || aim.hasMessage();
     }
 
     /** Null until it is attached. */

@@ -43,7 +43,8 @@ final class Moves {
             case ISOLATE -> isolate(aim.node(draws, network));
             case CUT -> {
                 List<Integer> one = List.of(aim.node(draws, network));
-                yield separate(one, List.of(draws.pick(without(network, one))), draws.chance(0.4));
+                List<Integer> other = List.of(draws.pick(without(network, one)));
+                yield separate(one, other, draws.chance(Policy.CUT_ONE_WAY));
             }
             case SPLIT -> split();
             case DROP, HOLD, REPEAT -> List.of(intercept(move));
@@ -51,7 +52,8 @@ final class Moves {
             case CRASH -> crash(aim.node(draws, mortal));
             case REBOOT -> {
                 var crashes = new ArrayList<Open>();
-                for (int node : draws.chance(0.3) ? mortal : List.of(aim.node(draws, mortal))) {
+                boolean isAll = draws.chance(Policy.REBOOT_ALL);
+                for (int node : isAll ? mortal : List.of(aim.node(draws, mortal))) {
                     crashes.addAll(crash(node));
                 }
                 crashes.forEach(faults::end);
@@ -70,8 +72,9 @@ final class Moves {
             }
             case STALL -> {
                 List<Integer> rest = without(mortal, List.of(draws.pick(mortal)));
-                List<Integer> late = rest.isEmpty() || draws.chance(0.55)
-                        ? List.of(aim.node(draws, mortal)) : draws.chance(0.5) ? mortal : rest;
+                List<Integer> late = rest.isEmpty() || draws.chance(Policy.STALL_ONE)
+                        ? List.of(aim.node(draws, mortal))
+                        : draws.chance(Policy.STALL_ALL) ? mortal : rest;
                 yield List.of(faults.begin((at, until) -> new Fault.LateTimers(at, until, late)));
             }
             case HEAL -> {
@@ -85,24 +88,25 @@ final class Moves {
     /** The nodes that crash for good in the end: none, one, or as many as may. */
     List<Integer> victims() {
         int most = Math.min(model.mostDead(), model.mortal().size());
-        if (most == 0 || !draws.chance(0.4)) return List.of();
+        if (most == 0 || !draws.chance(Policy.CRASH_FOR_GOOD)) return List.of();
         var order = new ArrayList<>(draws.shuffled(model.mortal()));
         Collections.swap(order, 0, order.indexOf(aim.node(draws, model.mortal())));
-        return order.stream().limit(draws.chance(0.8) ? most : 1).sorted().toList();
+        return order.stream().limit(draws.chance(Policy.ALL_THAT_MAY) ? most : 1).sorted().toList();
     }
 
     private List<Open> isolate(int node) {
-        return separate(List.of(node), without(network, List.of(node)), draws.chance(0.3));
+        return separate(List.of(node), without(network, List.of(node)),
+                draws.chance(Policy.ISOLATE_ONE_WAY));
     }
 
     /** Mostly takes a majority away from whoever leads, and leaves it just that. */
     private List<Open> split() {
         var order = new ArrayList<>(draws.shuffled(network));
-        if (draws.chance(style.tactic() == Tactic.SIEGE ? 0.95 : 0.3)) {
+        if (draws.chance(Policy.SPLIT_OFF_LEADER.in(style.tactic()))) {
             Collections.swap(order, 0, order.indexOf(aim.broadcaster(draws, network)));
         }
         int most = network.size() / 2;
-        int count = draws.chance(0.6) ? most : 1 + draws.nextInt(most);
+        int count = draws.chance(Policy.LARGEST_MINORITY) ? most : 1 + draws.nextInt(most);
         List<Open> previous = split;
         split = separate(order.subList(0, count), order.subList(count, order.size()), false);
         previous.forEach(faults::end);
@@ -111,7 +115,7 @@ final class Moves {
 
     /** What is held instead of lost arrives when the sides meet again, as news from the past. */
     private List<Open> separate(List<Integer> some, List<Integer> others, boolean isOneWay) {
-        boolean isInward = draws.chance(0.5);
+        boolean isInward = draws.chance(Policy.BLOCK_INWARD);
         List<Integer> from = isInward ? others : some, to = isInward ? some : others;
         boolean holds = holds(), holdsReplies = holds();
         if (isOneWay) return List.of(block(from, to, holds));
@@ -133,14 +137,15 @@ final class Moves {
 
     /** Mostly the latest message and those like it. */
     private Open intercept(Move move) {
-        boolean isAimed = aim.hasMessage() && draws.chance(0.9);
+        boolean isAimed = aim.hasMessage() && draws.chance(Policy.AT_LATEST_MESSAGE);
         int sender = isAimed ? aim.sender() : draws.pick(network);
         int receiver = isAimed ? aim.receiver() : draws.pick(without(network, List.of(sender)));
-        int reach = draws.nextInt(5);
+        int reach = draws.nextInt(Policy.WIDEN_ONE_IN);
         List<Integer> from = reach == 0 ? without(network, List.of(receiver)) : List.of(sender);
         List<Integer> to = reach == 1 ? without(network, List.of(sender)) : List.of(receiver);
         // On a FIFO link, messages of other types must not overtake those that are held.
-        boolean hasType = isAimed && draws.chance(0.85) && !(isFifo && move == Move.HOLD);
+        boolean hasType = isAimed && draws.chance(Policy.ONLY_ITS_TYPE)
+                && !(isFifo && move == Move.HOLD);
         String type = hasType ? aim.type() : null;
         Shape shape = switch (move) {
             case DROP -> (at, until) -> new Fault.Drop(at, until, from, to, type);
@@ -149,13 +154,14 @@ final class Moves {
             default -> (at, until) -> new Fault.Repeat(at, until, from, to, type);
         };
         Open fault = faults.begin(shape);
-        if (move == Move.DROP && draws.chance(0.3)) {
+        if (move == Move.DROP && draws.chance(Policy.DROP_FEW)) {
             fault.endAfter((int) logScale(draws, 1, 4), Kind.DROP);
         }
         // A stale message does most harm just before or just after a fresh one like it.
-        if ((move == Move.HOLD_FIRST || move == Move.REPEAT) && draws.chance(0.5)) {
+        if ((move == Move.HOLD_FIRST || move == Move.REPEAT)
+                && draws.chance(Policy.STALE_BESIDE_FRESH)) {
             fault.endAfter((int) logScale(draws, 1, 24),
-                    draws.chance(0.5) ? Kind.SEND : Kind.DELIVER);
+                    draws.chance(Policy.AT_FRESH_SEND) ? Kind.SEND : Kind.DELIVER);
         }
         return fault;
     }
@@ -170,7 +176,7 @@ final class Moves {
         for (Open one : faults.open()) {
             boolean isIts = one.fault instanceof Fault.CrashInside f
                     && f.node() == crash.node().index();
-            if (!isIts || !draws.chance(0.65)) continue;
+            if (!isIts || !draws.chance(Policy.QUICK_RESTART)) continue;
             long downFor = logScale(draws, style.scale() / 300.0, style.scale() / 10.0);
             faults.endBy(one, crash.time() + downFor);
         }
@@ -178,13 +184,15 @@ final class Moves {
 
     private List<Open> crashInside(int effects) {
         for (Open down : faults.open()) {
-            if (!(down.fault instanceof Fault.Crash crash) || !draws.chance(0.5)) continue;
+            if (!(down.fault instanceof Fault.Crash crash)) continue;
+            if (!draws.chance(Policy.CRASH_IN_RECOVERY)) continue;
             // It restarts, and crashes again while it recovers.
             Open again = faults.begin(inside(crash.node(), effects));
             faults.end(down);
             return List.of(again);
         }
-        boolean isReceiver = model.mortal().contains(aim.receiver()) && draws.chance(0.4);
+        boolean isReceiver = model.mortal().contains(aim.receiver())
+                && draws.chance(Policy.CRASH_RECEIVER);
         int node = isReceiver ? aim.receiver() : aim.node(draws, model.mortal());
         if (faults.isTaken(node)) return List.of();
         return List.of(faults.begin(inside(node, effects)));

@@ -7,6 +7,8 @@ import distsys.trace.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.function.BiFunction;
 
 /** The faults of a {@link Chain}, which begin before their ends are known. Times are in ns. */
@@ -56,6 +58,8 @@ final class OpenFaults {
 
     private final Controls run;
     private final List<Open> all = new ArrayList<>(), open = new ArrayList<>();
+    /** The times of the actions that are still to come. */
+    private final Queue<Long> instants = new PriorityQueue<>();
     private int crashes;
     private long latest;
 
@@ -66,7 +70,18 @@ final class OpenFaults {
     /** The time for one more action: just after the present, and after all earlier ones. */
     long nextInstant() {
         latest = Math.max(latest, run.simulation().now()) + GAP;
+        instants.add(latest);
         return latest;
+    }
+
+    /**
+     * Call this before every event. Events of one instant happen in the order in which they were
+     * queued, and a script's faults are queued before the run begins. A chain's come later, so they
+     * must overtake the messages and timers of their instant, or the script would not repeat the
+     * run. With a constant latency, such ties are common.
+     */
+    void goFirstIfNext() {
+        while (!instants.isEmpty() && run.putFaultsFirst(instants.peek())) instants.remove();
     }
 
     Open begin(Shape shape) {
@@ -128,6 +143,7 @@ final class OpenFaults {
         var pause = new Fault.Pause(at, at.plusNanos(duration), node);
         var one = new Open((_, _) -> pause, pause, NO_PLACE);
         one.until = pause.until();
+        instants.add(one.until.toNanos());
         run.begin(pause, NO_PLACE);
         all.add(one);
     }
@@ -180,7 +196,9 @@ final class OpenFaults {
     long healed() {
         long last = latest;
         for (Open one : all) last = Math.max(last, one.until.toNanos());
-        return Math.max(last, run.simulation().now()) + GAP;
+        long healed = Math.max(last, run.simulation().now()) + GAP;
+        instants.add(healed);
+        return healed;
     }
 
     /** In the order of a {@link FaultScript}, once all have been ended. */

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.function.Function;
 
 /** Takes from a failing {@link FaultScript} the faults, requests and time that it does not need. */
-public final class ScriptShrinker {
+final class ScriptShrinker {
 
     /** What came of a script's run, and how many events that had. */
-    public record Replayed(boolean failsAlike, long events) {}
+    record Replayed(boolean failsAlike, long events) {}
 
     /** No more runs are tried after this many events. */
-    public static final long BUDGET = 2_000_000;
+    static final long BUDGET = 2_000_000;
     private static final long SHORT_RUN = 10_000;
     private static final int OTHER_SEEDS = 16;
     private static final long MILLISECOND = 1_000_000;
@@ -39,8 +39,8 @@ public final class ScriptShrinker {
      *
      * @param longest how long the model lets a fault last
      */
-    public static FaultScript shrink(FaultScript failing, Duration longest,
-                                     Function<FaultScript, Replayed> replay) {
+    static FaultScript shrink(FaultScript failing, Duration longest,
+                              Function<FaultScript, Replayed> replay) {
         var shrinker = new ScriptShrinker(failing, longest, replay);
         shrinker.removeDeaths();
         shrinker.healEarlier();

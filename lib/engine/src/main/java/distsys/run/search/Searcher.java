@@ -1,69 +1,109 @@
 package distsys.run.search;
 
-import distsys.model.Keyed;
+import distsys.run.search.ScriptShrinker.Replayed;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 
 /**
- * The runs of one search. Its amount is fixed in steps, each of which is a delivery, a loss, a
- * timer or a fault. So the same program and seed give the same runs on any machine.
+ * Finds faults under which a claim fails, confirms that the same faults at fixed times make it
+ * fail again, and shrinks them. Users' searches and exercises' checks both run this.
+ *
+ * @param <F> what describes a failure
  */
-public final class Searcher {
+public final class Searcher<F> {
 
-    private static final long CHAINS = 0xC4A1;
-    /** What it costs to set a run up, in steps. */
-    private static final long OVERHEAD = 20;
-    /** A long run's trace stays in memory. */
-    private static final long LONGEST_RUN = 50_000;
-
-    final Signals signals = new Signals();
-    long timeScales;
-    private final long seed, budget, forOutages;
-    private long spent;
-    private int runs, finished;
-    private Chain last;
+    /** The program under test. */
+    @FunctionalInterface
+    public interface Scenario<F> {
+        /** Makes one run under these faults, and judges these claims on it. */
+        Attempt<F> run(FaultSource faults, Set<String> claims);
+    }
 
     /**
-     * @param steps      how many the search takes; its last run is finished all the same
-     * @param forOutages how many of them go to long outages. Those come last, because short runs
-     *                   find most bugs, and are easier to read
+     * What came of one run.
+     *
+     * @param failures by claim; without those that hold
+     * @param events   how long the run was
      */
-    public Searcher(long seed, long steps, long forOutages) {
-        this.seed = seed;
-        budget = steps;
-        this.forOutages = forOutages;
+    public record Attempt<F>(Map<String, F> failures, long events) {}
+
+    /** What the search says about one claim. */
+    public sealed interface Result<F> {
+        /** How many runs it took. */
+        int runs();
     }
 
-    /** The faults for the next run, once the previous one is over; null if no steps are left. */
-    public FaultSource next() {
-        account();
-        long left = budget - spent;
-        if (left <= 0) return null;
-        long longSteps = left <= forOutages ? Math.min(left, LONGEST_RUN) : 0;
-        last = new Chain(this, Keyed.stream(seed, CHAINS, runs++), longSteps);
-        return last;
+    /**
+     * No run has failed.
+     *
+     * @param couldStrike whether a fault of the model had anything to strike in some run
+     */
+    public record Passed<F>(int runs, boolean couldStrike) implements Result<F> {}
+
+    /** A run has failed, and the script makes it fail in the same way every time. */
+    public record Failed<F>(int runs, FaultScript script, F failure) implements Result<F> {}
+
+    /** A run has failed, but its script does not repeat that: the program is not deterministic. */
+    public record Unrepeatable<F>(int runs, FaultScript script, F failure) implements Result<F> {}
+
+    /** The most events that {@link #shrink} simulates. */
+    public static final long SHRINKING_BUDGET = ScriptShrinker.BUDGET;
+
+    private final Scenario<F> scenario;
+    private final Function<F, ?> kind;
+
+    /** @param kind two failures count as the same if this is equal for them */
+    public Searcher(Scenario<F> scenario, Function<F, ?> kind) {
+        this.scenario = scenario;
+        this.kind = kind;
     }
 
-    private void account() {
-        if (last == null) return;
-        spent += last.run().steps() + OVERHEAD;
-        if (last.hasRunDry()) finished++;
-        // Later runs show timeouts that have backed off, or that a fault has stretched.
-        if (runs <= 3) timeScales |= last.run().timeScales();
-        last = null;
+    /**
+     * Makes runs until the chains are used up, or all the {@code awaited} claims have failed.
+     *
+     * @return by claim. If it ends early, it has only those that have failed by then
+     */
+    public Map<String, Result<F>> search(Chains chains, Set<String> claims, Set<String> awaited) {
+        var results = new HashMap<String, Result<F>>();
+        var open = new LinkedHashSet<>(claims);
+        while (!results.keySet().containsAll(awaited)) {
+            FaultSource chain = chains.next();
+            if (chain == null) {
+                var passed = new Passed<F>(chains.runs(), chains.couldStrike());
+                open.forEach(claim -> results.put(claim, passed));
+                break;
+            }
+            Map<String, F> failures = scenario.run(chain, open).failures();
+            if (failures.isEmpty()) continue;
+            FaultScript script = chain.script();
+            Map<String, F> again = scenario.run(script, failures.keySet()).failures();
+            failures.forEach((claim, failure) -> results.put(claim, again.containsKey(claim)
+                    ? new Failed<>(chains.runs(), script, again.get(claim))
+                    : new Unrepeatable<>(chains.runs(), script, failure)));
+            open.removeAll(failures.keySet());
+        }
+        return results;
     }
 
-    /** Whether the program often has nothing left to do before a chain ends. */
-    boolean isShortLived() {
-        return 4 * finished > runs;
+    /**
+     * A script with only the faults that this failure needs. It need not be the smallest.
+     *
+     * @param longest how long the model lets a fault last
+     */
+    public FaultScript shrink(String claim, Failed<F> failed, Duration longest) {
+        return ScriptShrinker.shrink(failed.script(), longest, smaller -> {
+            Attempt<F> attempt = scenario.run(smaller, Set.of(claim));
+            return new Replayed(isAlike(failed.failure(), attempt.failures().get(claim)),
+                    attempt.events());
+        });
     }
 
-    /** How many runs it has handed out. */
-    public int runs() {
-        return runs;
-    }
-
-    /** How many steps they have taken, once the last of them is over. */
-    public long steps() {
-        account();
-        return spent;
+    /** Whether the other one, which may be null, is the same kind of failure. */
+    public boolean isAlike(F failure, F other) {
+        return other != null && kind.apply(other).equals(kind.apply(failure));
     }
 }

@@ -2,6 +2,7 @@ package distsys.run.search;
 
 import distsys.model.Draws;
 import distsys.run.FaultModel;
+import distsys.run.search.Policy.Tactic;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,26 +41,34 @@ record Style(Tactic tactic, Outage outage, List<Move> moves, int length, long sc
      */
     static Style draw(Draws draws, FaultModel model, long timeScales, boolean isLong,
                       boolean isShortLived) {
-        boolean skips = draws.chance(0.08) && model.longest().compareTo(WORTH_SKIPPING) > 0;
+        boolean skips = draws.chance(Policy.SKIP_TIME)
+                && model.longest().compareTo(WORTH_SKIPPING) > 0;
         Outage outage = isLong ? Outage.SIMULATED : skips ? Outage.SKIPPED : Outage.NONE;
-        boolean isSiege = outage == Outage.NONE && draws.chance(isShortLived ? 0.1 : 0.6);
+        boolean isSiege = outage == Outage.NONE
+                && draws.chance(isShortLived ? Policy.SIEGE_IF_SHORT_LIVED : Policy.SIEGE);
         Tactic tactic = isSiege ? Tactic.SIEGE : Tactic.SKIRMISH;
-        long scale = scale(draws, model, timeScales, isSiege ? 0.9 : 0.5);
+        long scale = scale(draws, model, timeScales, Policy.SCALE_BY_LONGEST_TIMEOUT.in(tactic));
         long length = outage == Outage.NONE ? logScale(draws, tactic.fewestMoves, tactic.mostMoves)
                 : logScale(draws, 1, 6);
-        boolean hasLoad = model.client() >= 0 && draws.chance(isSiege ? 0.9 : 0.5);
+        boolean hasLoad = model.client() >= 0 && draws.chance(Policy.STEADY_LOAD.in(tactic));
         return new Style(tactic, outage, moves(draws, model, tactic), (int) length, scale,
                 model.longest().toNanos(), hasLoad ? logScale(draws, scale / 5.0, scale) : 0,
-                outage == Outage.SIMULATED ? 0 : draws.chance(0.7) ? 0.85 : 0.15);
+                outage == Outage.SIMULATED ? 0 : holding(draws));
+    }
+
+    private static double holding(Draws draws) {
+        return draws.chance(Policy.PREFER_HOLDING) ? Policy.HOLD_IF_PREFERRED
+                : Policy.HOLD_OTHERWISE;
     }
 
     private static List<Move> moves(Draws draws, FaultModel model, Tactic tactic) {
         List<Move> all = Stream.of(Move.values()).filter(move -> move.isAllowedBy(model)).toList();
-        boolean leavesOut = draws.chance(tactic == Tactic.SIEGE ? 0.25 : 0.6);
-        List<Move> some = all.stream().filter(_ -> !leavesOut || draws.chance(0.6)).toList();
+        boolean leavesOut = draws.chance(Policy.LEAVE_MOVES_OUT.in(tactic));
+        List<Move> some = all.stream().filter(_ -> !leavesOut || draws.chance(Policy.KEEP_MOVE))
+                .toList();
         var moves = new ArrayList<Move>();
         for (Move move : some.stream().anyMatch(Move::isFault) ? some : all) {
-            moves.addAll(Collections.nCopies(move.weight(tactic), move));
+            moves.addAll(Collections.nCopies(Policy.weight(move, tactic), move));
         }
         return moves;
     }
@@ -74,7 +83,7 @@ record Style(Tactic tactic, Outage outage, List<Move> moves, int length, long sc
         if (scales.isEmpty()) scales.add(20 * MILLISECOND);
         if (!draws.chance(longest)) return draws.pick(scales);
         if (model.timeout() != null) return model.timeout().toNanos();
-        return scales.getLast() * (draws.chance(0.8) ? 1 : 8);      // a timeout may be many ticks
+        return scales.getLast() * (draws.chance(Policy.TIMER_IS_TIMEOUT) ? 1 : 8);
     }
 
     /** From {@code least} on and below {@code most}; each doubling is equally likely. */
@@ -90,7 +99,7 @@ record Style(Tactic tactic, Outage outage, List<Move> moves, int length, long sc
 
     /** How long an outage lasts. */
     long outage(Draws draws) {
-        return draws.chance(0.4) ? longest
+        return draws.chance(Policy.LONGEST_OUTAGE) ? longest
                 : Math.min(longest, logScale(draws, scale * 8.0, longest));
     }
 }

@@ -7,6 +7,7 @@ import distsys.trace.Event;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * What the grader and the fault search may do to a simulation, beyond its public API. Times are in
@@ -35,6 +36,11 @@ public record Controls(Simulation<?> simulation) {
     /** Sets how a message's type is found, for messages that stand for those of another process. */
     public void findTypesBy(Function<Object, String> typeOf) {
         simulation.typeOf = typeOf;
+    }
+
+    /** A handler that throws such a thing ends there, and the run goes on. */
+    public void excuse(Predicate<Throwable> isExcused) {
+        simulation.isExcused = isExcused;
     }
 
     public String typeOf(Object message) {
@@ -70,6 +76,14 @@ public record Controls(Simulation<?> simulation) {
     /** Makes sure that there is an event at this time. */
     public void wakeAt(long time) {
         simulation.schedule(time, 0, () -> { });
+    }
+
+    /**
+     * If the next event is at this time, lets the faults and cues of that instant go before its
+     * messages and timers. Returns false if the next event is earlier.
+     */
+    public boolean putFaultsFirst(long time) {
+        return simulation.putFaultsFirst(time);
     }
 
     /**

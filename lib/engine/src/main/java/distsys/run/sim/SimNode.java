@@ -180,7 +180,9 @@ final class SimNode implements Context, Host {
     }
 
     @Override public void log(String text) {
-        if (admits("log(…)")) simulation.log(this, text);
+        if (!admits("log(…)")) return;
+        mustLive();
+        simulation.log(this, text);
     }
 
     @Override public Interval trueTime() {

@@ -24,7 +24,6 @@ import distsys.run.world.Blocking;
 import distsys.run.world.CaughtErrors;
 import distsys.run.world.CrashedInside;
 import distsys.run.world.EventLog;
-import distsys.run.world.HiddenContents;
 import distsys.run.world.Injector;
 import distsys.run.world.Liar;
 import distsys.run.world.Links;
@@ -45,6 +44,7 @@ import distsys.trace.TraceDetails.Loss;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -57,6 +57,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -158,6 +159,7 @@ public final class Simulation<N extends Node<?>> {
     /** Null until a fault needs it. */
     private Interceptor interceptor;
     Function<Object, String> typeOf = MessageTypes::of;
+    Predicate<Throwable> isExcused = _ -> false;
     /** See {@link Controls#timeScales}. Kept only while text is deferred. */
     long timeScales;
     /** How many beginnings and ends the settings' faults have. */
@@ -200,9 +202,9 @@ public final class Simulation<N extends Node<?>> {
      * @throws IllegalArgumentException from {@link #run}, naming the first event that this program does not lead to
      */
     public static <N extends Node<?>> Simulation<N> replaying(Trace schedule, Settings settings, List<NodeId> ids,
-                                                              List<? extends Supplier<? extends N>> factories) {
+                                                              List<? extends Supplier<? extends N>> factories, Supervision<N> claims) {
         Settings calm = settings.withLoss(0).withDuplication(0).withUntil(null).withBandwidth(0);
-        return new Simulation<>(calm, ids, factories, Supervision.none(), new Schedule(schedule));
+        return new Simulation<>(calm, ids, factories, claims, new Schedule(schedule));
     }
 
     Simulation(Settings settings, List<NodeId> ids, List<? extends Supplier<? extends N>> factories, Supervision<N> wanted, EventQueue queue) {
@@ -278,9 +280,9 @@ public final class Simulation<N extends Node<?>> {
         return threads.escapes();
     }
 
-    /** What the digest of this run leaves out, if it is strict. */
-    public HiddenContents hiddenContents() {
-        return recorder.hidden();
+    /** See {@link Recorder#requireKnownContent}. */
+    public void requireKnownContent() {
+        recorder.requireKnownContent();
     }
 
     /** Runs to the end. */
@@ -290,7 +292,7 @@ public final class Simulation<N extends Node<?>> {
             return threads.during(this::toTheEnd);
         } finally {
             confinement.release();
-            for (SimNode n : nodes) close(n);
+            for (SimNode n : nodes) if (n.node instanceof Script script) script.close();
             stopAll();
         }
     }
@@ -638,7 +640,7 @@ public final class Simulation<N extends Node<?>> {
     }
 
     private void create(SimNode n) {
-        n.node = Lifecycle.create(n, factories.get(n.index));
+        if (!Script.hasEnded(n.node)) n.node = Lifecycle.create(n, factories.get(n.index));
         threads.constructed(n);
         outside.meet(n.node.getClass());
         if (tape != null) tape.meet(n.node.getClass());
@@ -660,7 +662,7 @@ public final class Simulation<N extends Node<?>> {
             // and so has nothing more to say
         } catch (Throwable thrown) {
             meter.renew(Steps.HANDLER_BUDGET);      // describing the message calls its accessors, which count steps too
-            fail(nodes[node], seq, msg, thrown);
+            if (nodes[node].node == null || !isExcused.test(thrown)) fail(nodes[node], seq, msg, thrown);
         } finally {
             if (tape != null) tape.end();
             if (!lasting) meter.end();
@@ -799,6 +801,16 @@ public final class Simulation<N extends Node<?>> {
         queue.add(Item.action(time, actionKey, action));
     }
 
+    /** See {@link Controls#putFaultsFirst}. */
+    boolean putFaultsFirst(long time) {
+        if (queue.size() > 0 && queue.nextTime() < time) return false;
+        var tied = new ArrayList<Item>(2);
+        while (queue.size() > 0 && queue.nextTime() == time) tied.add(queue.remove());
+        tied.sort(Comparator.comparing(item -> item.kind != Item.FAULT));
+        tied.forEach(picks == null ? queue::add : picks::pass);
+        return true;
+    }
+
     /** Its draws depend only on its time, so that other cues can be left out. */
     void cue(int node, long time, Object value) {
         schedule(time, Picks.key(settings.seed(), node, time), () -> {
@@ -882,7 +894,7 @@ public final class Simulation<N extends Node<?>> {
         n.clearTimers(timer -> timer.cancelled = true);
         n.busyUntil = 0;
         n.clearUnits(job -> giveUp(n, job));
-        close(n);
+        if (n.node instanceof Script script) script.crash();
         if (inside == null) n.disk().crash(key);
         else n.disk().crashInside(key);
         recorder.crashed(recorder.add(now, Kind.CRASH, n.index, NOBODY, NOBODY, Event.NONE, null, inside), n.id, n.diskInUse());
@@ -904,11 +916,6 @@ public final class Simulation<N extends Node<?>> {
             if (failure == null) fail(n, "stop(…) threw " + thrown + Blame.line(thrown), thrown);
         }
         if (!n.up) n.forget();
-    }
-
-    /** A node that holds a thread, such as a script, gives it back. */
-    private static void close(SimNode n) {
-        if (n.node instanceof Script script) script.close();
     }
 
     /** Starts a node that crashed, or was not there yet. */

@@ -8,7 +8,6 @@ import distsys.run.Settings;
 import distsys.run.Uplink;
 import distsys.trace.Canon;
 import distsys.trace.TraceDetails.Loss;
-import distsys.trace.hidden.ContentMarks;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -217,6 +216,6 @@ public final class Links {
     }
 
     private static long bytes(Object msg) {
-        return Sized.bytes(msg, value -> ContentMarks.strip(Canon.text(value)));
+        return Sized.bytes(msg, Canon::text);
     }
 }

@@ -14,6 +14,7 @@ import distsys.trace.Immutable;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
 import distsys.trace.TraceDetails;
+import distsys.trace.hidden.ContentMarks;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -40,7 +41,8 @@ public final class Recorder {
     private final Map<NodeId, FieldReader> readers = new HashMap<>();
     private final Map<Long, Long> deadlines = new HashMap<>();
     private final Map<Long, TraceDetails.Loss> losses = new HashMap<>();
-    private final HiddenContents hidden = new HiddenContents();
+    /** The first text whose content a strict digest could not cover; null if there is none. */
+    private String unknown;
     private final Tape tape;
     private long seq, end;
     /** How many more events are kept: asked several times an event. */
@@ -115,7 +117,7 @@ public final class Recorder {
     public long add(long time, Kind kind, int node, int from, int to, long cause, long type, Object payload, String text) {
         end = time;
         digest.add(time, kind, node, from, to, type, payload, text != null && isCurrent(kind, payload) ? text : null);
-        if (strict && payload != null && text != null) hidden.add(text);
+        if (strict && unknown == null && text != null && ContentMarks.hasUnknown(text)) unknown = text;
         if (room > 0) keep(time, kind, node, from, to, cause, payload, text);
         return seq++;
     }
@@ -154,9 +156,9 @@ public final class Recorder {
         };
     }
 
-    /** Empty unless the digest is strict. */
-    public HiddenContents hidden() {
-        return hidden;
+    /** @throws IllegalArgumentException if a strict digest has met a value whose content cannot be read */
+    public void requireKnownContent() {
+        if (unknown != null) ContentMarks.requireKnown(unknown);
     }
 
     /** When the last event happened, in nanoseconds; 0 if none did. */

@@ -6,8 +6,7 @@ import java.util.regex.Pattern;
 
 /**
  * How a canonical text shows {@linkplain HiddenState hidden state}: as a first part in curly quotes, such as {@code Locale(“de_AT”)}, or
- * as {@code “?”} if it cannot be read. Digests and message sizes leave these marks out, because users have saved seeds and digests from
- * texts without them.
+ * as {@code “?”} if it cannot be read.
  */
 public final class ContentMarks {
 
@@ -15,9 +14,9 @@ public final class ContentMarks {
     private static final String UNKNOWN = "“?”";
     /** What separates the parts of a text, or the columns of a trace file. */
     private static final String RESERVED = "\"\\()[]{},=|?";
-    /** A string, in which nothing is a mark; or a type's name, its mark, and what follows that. */
+    /** A string, in which nothing is a mark; or a type's name and its mark. */
     private static final Pattern STRING_OR_MARK =
-            Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"|(?<type>[\\w$]*+)\\((?<mark>“[^”]*+”)(?<next>\\)|, )");
+            Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"|(?<type>[\\w$]*+)\\((?<mark>“[^”]*+”)");
 
     private ContentMarks() {}
 
@@ -37,20 +36,21 @@ public final class ContentMarks {
         return text.indexOf(OPENING) >= 0;
     }
 
-    /** The text without its marks. */
-    public static String strip(String text) {
-        if (!mayBeIn(text)) return text;
-        return STRING_OR_MARK.matcher(text)
-                .replaceAll(found -> found.group("mark") == null ? "$0" : found.group("next").equals(")") ? "${type}" : "${type}(");
+    /** Whether the text has a value whose content is unknown. */
+    public static boolean hasUnknown(String text) {
+        return mayBeIn(text) && firstUnknown(text) != null;
+    }
+
+    private static MatchResult firstUnknown(String text) {
+        if (!text.contains(UNKNOWN)) return null;
+        return STRING_OR_MARK.matcher(text).results().filter(found -> UNKNOWN.equals(found.group("mark"))).findFirst().orElse(null);
     }
 
     /** @throws IllegalArgumentException naming the type, if the text has a value whose content is unknown */
     public static void requireKnown(String text) {
-        if (!text.contains(UNKNOWN)) return;
-        for (MatchResult found : STRING_OR_MARK.matcher(text).results().toList()) {
-            if (!UNKNOWN.equals(found.group("mark"))) continue;
-            throw new IllegalArgumentException("values of type " + found.group("type") + " cannot be compared, because their content is"
-                    + " in transient fields; use a record, a number, a string, an enum, or a collection of those");
-        }
+        MatchResult found = firstUnknown(text);
+        if (found == null) return;
+        throw new IllegalArgumentException("values of type " + found.group("type") + " cannot be compared, because their content is"
+                + " in transient fields; use a record, a number, a string, an enum, or a collection of those");
     }
 }

@@ -38,8 +38,6 @@ public final class DigestedLine {
     /** What a strict digest hashes for this line. */
     public static String of(String line) {
         Texts current = CURRENT.get();
-        if (current != null) return line.replace(current.shown, current.digested);
-        // An operation that another process has recorded arrives as text only.
-        return line.startsWith("history#") ? ContentMarks.strip(line) : line;
+        return current == null ? line : line.replace(current.shown, current.digested);
     }
 }

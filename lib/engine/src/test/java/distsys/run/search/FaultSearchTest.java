@@ -36,6 +36,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
@@ -254,22 +255,59 @@ class FaultSearchTest {
 
     @Test @DisplayName("a chain, its script and the script's trace all give the same run")
     void scriptsRepeatTheirChains() {
-        var searcher = new Searcher(1, Depth.of(30_000, 1_000_000), 2_000);
+        var chains = new Chains(1, Depth.of(30_000, 1_000_000), 2_000);
         Cluster<Copier> copiers = cluster(3, Copier::new);
-        for (FaultSource chain = searcher.next(); chain != null; chain = searcher.next()) {
+        for (FaultSource chain = chains.next(); chain != null; chain = chains.next()) {
             Trace steered = simulate(chain), scripted = simulate(chain.script());
             assertEquals(behaviour(steered), behaviour(scripted), chain.script()::toString);
-            if (searcher.runs() % 10 > 0) continue;
+            if (chains.runs() % 10 > 0) continue;
             Run<Copier> run = copiers.seed(chain.seed()).faults(chain.script().faults()).run();
             assertEquals(run.digest(), copiers.seed(chain.seed()).replay(run.trace()).digest());
         }
     }
 
+    @Test @DisplayName("also if a fault falls on the very instant of a message or a timer")
+    void scriptsRepeatTheirChainsDespiteTies() {
+        FaultModel model = FaultModel.among(3).surviving(1);
+        for (Duration latency : List.of(ms(5), ms(1), Duration.ofNanos(100), Duration.ZERO)) {
+            Settings settings = Settings.DEFAULT.withLatency(constant(latency));
+            var chains = new Chains(3, Depth.of(40_000, 2_000_000), 0);
+            for (FaultSource chain = chains.next(); chain != null; chain = chains.next()) {
+                assertEquals(behaviour(simulate(chain, model, settings)),
+                        behaviour(simulate(chain.script(), model, settings)),
+                        chain.script()::toString);
+            }
+        }
+    }
+
+    /** Throws on one message of all that it ever gets, as if by a rare unseeded draw. */
+    static final class Flaky extends Copier {
+        private final transient AtomicInteger messages;
+
+        Flaky(AtomicInteger messages) {
+            this.messages = messages;
+        }
+
+        @Override protected void receive(NodeId from, Object message) {
+            if (messages.incrementAndGet() == 100) throw new IllegalStateException("boom");
+            super.receive(from, message);
+        }
+    }
+
+    @Test void aFailureThatDoesNotRepeatIsStillAFailure() {
+        var messages = new AtomicInteger();
+        FaultSearch<Copier> search = search(() -> new Flaky(messages));
+        assertTrue(search.text().contains("boom") && search.text().contains("did not repeat"),
+                search::text);
+        assertTrue(search.run().failed());
+        assertThrows(Run.NodeFailure.class, search::orThrow);
+    }
+
     @Test void noRunHasAFaultBeyondItsModelOrAfterItsHealing() {
         FaultModel model = FaultModel.among(List.of(0, 1)).crashing(List.of(1))
                 .only(Failure.LOSS, Failure.CRASH).lastingAtMost(seconds(1));
-        var searcher = new Searcher(2, Depth.of(20_000, 1_000_000), 2_000);
-        for (FaultSource chain = searcher.next(); chain != null; chain = searcher.next()) {
+        var chains = new Chains(2, Depth.of(20_000, 1_000_000), 2_000);
+        for (FaultSource chain = chains.next(); chain != null; chain = chains.next()) {
             simulate(chain, model);
             for (Fault fault : chain.script().faults()) {
                 boolean isAllowed = switch (fault) {
@@ -303,9 +341,10 @@ class FaultSearchTest {
         }
     }
 
-    @Test @DisplayName("the explorer says so if a claim holds while some node takes no part")
+    @Test @DisplayName("the explorer cannot tell if a claim holds while some node takes no part")
     void bystanders() {
         String text = explore(2, Pinger::new).with(1, Idler::new).always("fine", _ -> true).text();
+        assertTrue(text.contains("“fine” not known"), text);
         assertTrue(text.contains("but n2 (Idler) never sends or gets a message"), text);
         assertFalse(explore(2, Pinger::new).always("fine", _ -> true).text().contains("but"));
     }
@@ -343,7 +382,11 @@ class FaultSearchTest {
     }
 
     private static Trace simulate(FaultSource faults, FaultModel model) {
-        Simulation<Copier> simulation = simulation(faults.applyTo(Settings.DEFAULT, model));
+        return simulate(faults, model, Settings.DEFAULT);
+    }
+
+    private static Trace simulate(FaultSource faults, FaultModel model, Settings settings) {
+        Simulation<Copier> simulation = simulation(faults.applyTo(settings, model));
         faults.attach(new Controls(simulation), model, _ -> false);
         return simulation.run().trace();
     }
