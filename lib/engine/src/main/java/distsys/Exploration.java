@@ -67,13 +67,17 @@ public final class Exploration<N extends Node<?>> implements Shown {
     /** Repeats each run that was found. The simulator cannot: its events and digest differ from the explorer's. */
     private Map<Trace, Runnable> repeats;
 
-    private Exploration(Program<N> program) {
+    /** Whether {@link #crashes} was called, even with 0. */
+    private final boolean hasCrashBudget;
+
+    private Exploration(Program<N> program, boolean hasCrashBudget) {
         this.program = program;
+        this.hasCrashBudget = hasCrashBudget;
     }
 
     static <N extends Node<?>> Exploration<N> of(int n, Supplier<? extends N> factory) {
         if (n < 1) throw new IllegalArgumentException("a system needs at least one node, not " + n);
-        return new Exploration<>(Program.of(Scope.DEFAULT, ids(n, List.of()), Collections.nCopies(n, factory)));
+        return new Exploration<>(Program.of(Scope.DEFAULT, ids(n, List.of()), Collections.nCopies(n, factory)), false);
     }
 
     private static List<NodeId> ids(int n, List<String> names) {
@@ -84,19 +88,14 @@ public final class Exploration<N extends Node<?>> implements Shown {
 
     // ------------------------------------------------------------------ what is explored
 
-    /** Adds {@code n} more nodes, which may be of another class. They come after those already there. */
+    /** Adds {@code n} more nodes, which may be of another class. They come after those already there, and every claim sees them. */
     @SuppressWarnings("unchecked")
     public Exploration<Node<?>> with(int n, Supplier<? extends Node<?>> factory) {
-        if (!program.claims().isEmpty() || program.within() != null) throw new IllegalStateException("call with(…) before claims such as always(…): a claim sees the nodes that were there");
         if (program.factories().getLast() instanceof Asker.Maker) throw new IllegalStateException("call commands(…) once, after with(…) and client(…): it may ask any node that is there");
-        var all = new ArrayList<Supplier<? extends Node<?>>>(program.factories());
-        for (int i = 0; i < n; i++) all.add(factory);
-        var names = new ArrayList<NodeId>(program.ids());
-        for (int i = names.size(); i < all.size(); i++) names.add(NodeId.of(i));
-        return new Exploration<>(Program.<Node<?>>of(program.scope(), names, all).withMonitor(program.monitor()).withIgnored(program.ignored()).withSymmetric(program.symmetric()));
+        return set(((Program<Node<?>>) program).withMore(n, factory));
     }
 
-    /** Adds a client that runs {@code script}, again and again from its beginning; so it may use nothing that changes. */
+    /** Adds a client that runs {@code script}, again and again from its beginning; so it may use nothing that changes. See {@link Script} for crashes. */
     public Exploration<Node<?>> client(String name, Consumer<? super Client> script) {
         var grown = with(1, () -> new Script(script));
         var names = new ArrayList<>(grown.program.ids().stream().map(NodeId::name).toList());
@@ -156,7 +155,6 @@ public final class Exploration<N extends Node<?>> implements Shown {
     public Exploration<N> commands(int times, Object... commands) {
         if (commands.length == 0) throw new IllegalArgumentException("commands(" + times + ", …) needs the messages that the client may send, such as new Put(\"x\", 1)");
         if (times < Scope.ANY) throw new IllegalArgumentException("a client asks at least 0 times, or " + Scope.ANY + " for no limit, not " + times);
-        if (!program.claims().isEmpty() || program.within() != null) throw new IllegalStateException("call commands(…) before claims such as always(…), and before within(…)");
         int servers = program.ids().size();
         var asker = new Asker.Maker(servers, times, List.of(commands));
         var grown = (Exploration<N>) (Exploration<?>) with(1, asker);
@@ -167,23 +165,40 @@ public final class Exploration<N extends Node<?>> implements Shown {
 
     /** Messages of one link arrive in the order they were sent. */
     public Exploration<N> fifo() {
-        return scope(program.scope().withNetwork(Network.FIFO));
+        return network(Network.FIFO);
     }
 
     /** Every message may arrive any number of times: what was ever sent stays on its way. */
     public Exploration<N> duplicating() {
-        return scope(program.scope().withNetwork(Network.DUPLICATING));
+        return network(Network.DUPLICATING);
+    }
+
+    private Exploration<N> network(Network network) {
+        if (program.scope().network() != Network.UNORDERED && program.scope().network() != network) {
+            throw new IllegalStateException("a network is either fifo() or duplicating(); to double messages on FIFO links, use duplicates(n)");
+        }
+        return scope(program.scope().withNetwork(network));
     }
 
     /**
      * Up to {@code n} crashes in a run: between two handlers, where each unsynced write may be lost or not, and inside a handler, after any of
-     * its sends and syncs, where all unsynced writes are lost.
+     * its sends and syncs, where all unsynced writes are lost. That includes {@code start()}, so a node may crash before it sends anything.
      *
      * <p>Each write or deletion is atomic: only the simulator has torn writes. {@link #crashesBetween}, {@link #settling} and
      * {@link #symmetric} leave out the crashes inside handlers.
      */
     public Exploration<N> crashes(int n) {
-        return scope(program.scope().withCrashes(n));
+        return new Exploration<>(program.withScope(program.scope().withCrashes(n)), true);
+    }
+
+    /**
+     * Only the nodes with these indices may crash, as in {@link distsys.run.FaultModel#crashing}; {@link #crashes} still says how often.
+     *
+     * @throws IllegalArgumentException if there are none
+     */
+    public Exploration<N> crashing(List<Integer> nodes) {
+        if (nodes.isEmpty()) throw new IllegalArgumentException("crashing(…) needs at least one node; for no crash, leave out crashes(n)");
+        return scope(program.scope().withCrashing(nodes));
     }
 
     /** Nodes crash between handlers only: fewer states, but an answer that is sent before it is saved is not found out. */
@@ -233,9 +248,10 @@ public final class Exploration<N extends Node<?>> implements Shown {
     /**
      * A delivery or timer that changes nothing and sends nothing is a step, too. Without this such a message stays in flight.
      *
-     * <p>Even without this setting, such a step counts in three cases. If a claim is the reason, the first line of the result says so.
+     * <p>Even without this setting, such a step counts in four cases. If a claim is the reason, the first line of the result says so.
      * <ul>
-     * <li>If a claim reads {@link State#messages}, all of them count.
+     * <li>If a claim or {@link #within} reads {@link State#messages}, all of them count.
+     * <li>If the {@link #monitor} observes it, it counts.
      * <li>If a handler draws a random number, its step counts if a different draw would have an effect.
      * <li>With {@link #eventually} or {@link #alwaysPossibly}, timers count, and so do messages that may come too early. Such a message
      *     might have had an effect later, but it is consumed when it arrives.
@@ -269,6 +285,7 @@ public final class Exploration<N extends Node<?>> implements Shown {
 
     /** Remembers of the past what a claim needs, as part of the state. */
     public Exploration<N> monitor(Monitor<?, ?> monitor) {
+        if (program.monitor() != null) throw new IllegalStateException("an exploration has one monitor; let it remember what all claims need");
         return set(program.withMonitor(monitor));
     }
 
@@ -354,12 +371,17 @@ public final class Exploration<N extends Node<?>> implements Shown {
         return program.scope();
     }
 
-    Exploration<N> scope(Scope scope) {
+    /** The same in a scope whose number of crashes is meant as it is. */
+    Exploration<N> varied(Scope scope) {
+        return new Exploration<>(program.withScope(scope), true);
+    }
+
+    private Exploration<N> scope(Scope scope) {
         return set(program.withScope(scope));
     }
 
-    private static <N extends Node<?>> Exploration<N> set(Program<N> program) {
-        return new Exploration<>(program);
+    private <M extends Node<?>> Exploration<M> set(Program<M> other) {
+        return new Exploration<>(other, hasCrashBudget);
     }
 
     // ------------------------------------------------------------------ what was found
@@ -373,6 +395,9 @@ public final class Exploration<N extends Node<?>> implements Shown {
     /** Everything that was found, as data. */
     public Explored<N> explored() {
         if (explored == null) {
+            if (!hasCrashBudget && (scope().restarts() > 0 || scope().crashing() != null)) {
+                throw new IllegalStateException((scope().restarts() > 0 ? "restarts(n)" : "crashing(…)") + " has no effect while no node crashes; add crashes(n)");
+            }
             var far = new Far();
             try (var _ = Prints.leftOut("while all orders were tried"); var patience = Patience.with(far::words)) {
                 explored = Explorer.explore(program, far);
@@ -468,13 +493,17 @@ public final class Exploration<N extends Node<?>> implements Shown {
     /**
      * This exploration, if it has no error and every claim holds.
      *
-     * @throws Run.NodeFailure if it has an error or a claim fails, with the shortest run that shows it; or if a claim is not known
+     * @throws Run.NodeFailure if it has an error or a claim fails, with the shortest run that shows it; or if a claim is not known.
+     *                         Without claims, it throws if the budget has ended the search
      */
     public Exploration<N> orThrow() {
         Explored.Failure error = explored().failure();
         if (error != null) throw withView(new Run.NodeFailure(error.sentence() + shortest(error.trace()), error.cause()));
         Finding fails = first(Finding.Verdict.FAILS), open = first(Finding.Verdict.OPEN);
         if (fails != null) throw new Run.NodeFailure(line(fails) + shortest(fails.trace()), null);
+        if (open == null && explored().findings().isEmpty() && !isExhaustive() && scope().depth() == Scope.ANY && program.within() == null) {
+            throw new Run.NodeFailure("Cannot tell whether a handler can fail: " + explored().stopped() + ".", null);
+        }
         if (open == null) return this;
         throw new Run.NodeFailure(line(open) + " Explore further, or accept a partial search by asking hasViolation() instead.", null);
     }
@@ -692,7 +721,7 @@ public final class Exploration<N extends Node<?>> implements Shown {
 
     private void necessity(Budget[] kinds, int kind, Scope smaller, List<String> words, Map<String, String> lines) {
         if (kind == kinds.length) {
-            if (smaller.restarts() <= smaller.crashes()) lines.put(words.isEmpty() ? "as it is" : String.join(", ", words), scope(smaller).summary());
+            if (smaller.restarts() <= smaller.crashes()) lines.put(words.isEmpty() ? "as it is" : String.join(", ", words), varied(smaller).summary());
             return;
         }
         int most = kinds[kind].of(program.scope());

@@ -104,7 +104,7 @@ public final class Raised<N extends Node<?>> implements Shown {
         }
         var scope = base.scope();
         for (int k = 0; k < kinds.size(); k++) scope = kinds.get(k).in(scope, shares.get(k));
-        Exploration<N> now = base.scope(scope.withStates(left));
+        Exploration<N> now = base.varied(scope.withStates(left));
         left -= now.states();
         List<String> broken = broken(now);
         if (now.hasError() && !now.explored().failure().byProgram()) {

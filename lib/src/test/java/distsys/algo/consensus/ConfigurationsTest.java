@@ -201,7 +201,7 @@ class ConfigurationsTest {
         assertTrue(paxos.eventually("decides", ConfigurationsTest::chosen).holds("decides"));
         var oneStops = paxos.crashes(1).eventually("decides", ConfigurationsTest::chosen);
         assertEquals(4, oneStops.finding("decides").steps());
-        assertEquals(122_841, oneStops.states());
+        assertEquals(123_531, oneStops.states());
     }
 
     @Test @DisplayName("lead from the start back to the start, a round later, in six deliveries (theorem 1)")

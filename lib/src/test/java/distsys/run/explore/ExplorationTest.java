@@ -55,7 +55,7 @@ class ExplorationTest {
         assertFalse(found.holds("agreement"));
         assertEquals(2, found.finding("agreement").steps());
         assertEquals("""
-                bounded (it stopped at the first violation): 119 states, 245 steps, depth 4. 3 nodes; unordered, each message arrives at most once; at most 1 crash, also inside a handler, no restart; timers in any order.
+                bounded (it stopped at the first violation): 157 states, 300 steps, depth 4. 3 nodes; unordered, each message arrives at most once; at most 1 crash, also inside a handler, no restart; timers in any order.
                 sometimes “decides” holds: it does after 1 step.
                 always “agreement” fails: it does not hold after 2 steps.""", found.text());
     }

@@ -87,7 +87,7 @@ class RaisedTest {
         assertEquals("""
                 Raising what may go wrong
                 no fault  nothing breaks; “one is down” cannot be (exhaustive, 100 states)
-                1 crash   “all decide” fails after 5 steps (exhaustive, 375 states)
+                1 crash   “all decide” fails after 2 steps (exhaustive, 413 states)
                 No bug without faults. A bug with 1 crash; none with fewer faults in all.""",
                 voters().sometimes("one is down", s -> s.crashes() == 1).eventually("all decide", s -> every(s, v -> v.decided != null)).raising(CRASHES, LOSSES).text());
         assertEquals("A bug without any fault.", explore(2, () -> new Deposit(false)).always("once", s -> s.node(0).balance <= 1).raising().verdict());

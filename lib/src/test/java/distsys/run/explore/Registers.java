@@ -16,6 +16,7 @@ public final class Registers {
 
     /** What a step shows of a client's operations; null if it is no client's. */
     public static Seen seen(Step step) {
+        if (step.isIgnored()) return null;                          // two proposers may both acknowledge one write
         Object asked = null, answered = switch (step.received()) {
             case PutOk _ -> DONE;
             case GetOk(int request, char value) -> value;

@@ -81,6 +81,9 @@ public final class Explorer<N extends Node<?>> {
         model = known != null ? known : new Model(scope, program.ids(), program.factories(), program.monitor(), program.ignored(), program.symmetric());
         if (program.symmetric() != null && program.monitor() != null) throw new Refused("what a monitor remembers may name nodes: explore with monitor(…) or with symmetric(…), not with both");
         checkSettling(scope, program.claims());
+        if (scope.crashing() != null && (scope.crashing().getFirst() < 0 || scope.crashing().getLast() >= program.ids().size())) {
+            throw new Refused("crashing(…) names the nodes " + scope.crashing() + "; there are " + program.ids().size() + ", numbered from 0");
+        }
         for (Claim<N> c : program.claims()) {
             if (program.symmetric() != null && c.kind() == Claim.Kind.EVENTUALLY) {
                 throw new Refused("“" + c.name() + "” asks which message is kept waiting, and with symmetric(…) messages have no names of their own: explore it without, or claim alwaysPossibly(…)");
@@ -226,7 +229,11 @@ public final class Explorer<N extends Node<?>> {
 
     /** The scope in words, {@code within} included. */
     private static String words(Program<?> program) {
-        return program.scope().words() + (program.within() == null ? "" : "; runs inside within(…)");
+        Scope scope = program.scope();
+        String crashing = scope.crashing() == null || scope.crashes() == 0 ? ""
+                : "; only " + String.join(" or ", scope.crashing().stream().filter(i -> i >= 0 && i < program.ids().size())
+                        .map(i -> program.ids().get(i).name()).toList()) + " may crash";
+        return scope.words() + crashing + (program.within() == null ? "" : "; runs inside within(…)");
     }
 
     /** The budget is looked at between levels, so the count of states can be well above it. */
@@ -283,8 +290,9 @@ public final class Explorer<N extends Node<?>> {
             for (Claim<N> c : reach) {
                 if (metAt.getOrDefault(c.name(), depth) == depth && test(c.holds(), position, false)) meet(c.name(), position);
             }
+            boolean isInside = program.within() == null || test(program.within(), position, false);
             if (view.messagesSeen()) messagesSeen = true;
-            if (program.within() == null || test(program.within(), position, false)) return !last;
+            if (isInside) return !last;
             synchronized (Explorer.this) {
                 outside.set(position);
             }
@@ -389,7 +397,7 @@ public final class Explorer<N extends Node<?>> {
         for (Claim<N> c : program.claims()) {
             try {
                 Finding lucky = sampler == null || metAt.containsKey(c.name()) ? null : sampled(c, sampler);
-                findings.add(lucky != null ? lucky : finding(c, levels, space));
+                findings.add(lucky != null ? lucky : Doubts.about(finding(c, levels, space), model));
             } catch (RuntimeException thrown) {
                 if (failure == null) failure = failure(thrown, space);
                 findings.add(open(c, "the property failed to answer"));
@@ -494,7 +502,7 @@ public final class Explorer<N extends Node<?>> {
                 if (halfway(BROKEN + c.name()) < Integer.MAX_VALUE) yield fails(c, halfway.path(BROKEN + c.name(), model, search, s -> !c.holds().test(s)));
                 if (!levels) yield open(c, "it holds in every state that was looked at");
                 yield new Finding(c.name(), c.kind(), Verdict.HOLDS, "it holds in every state"
-                        + (outside.isEmpty() ? "" : " inside within(…), and one step outside") + Bystanders.caveat(model), null, -1, -1);
+                        + (outside.isEmpty() ? "" : " inside within(…), and one step outside"), null, -1, -1);
             }
             case SOMETIMES -> {
                 BitSet where = met.get(c.name());

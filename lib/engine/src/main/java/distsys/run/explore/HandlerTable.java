@@ -39,7 +39,8 @@ public final class HandlerTable<N extends Node<?>> {
     /** @throws IllegalArgumentException if the nodes can start in several ways */
     public HandlerTable(Program<N> program) {
         model = new Model(program.scope(), program.ids(), program.factories(), null, null, null);
-        List<Model.Start> starts = model.starts();
+        // A level begins with all nodes up.
+        List<Model.Start> starts = model.starts().stream().filter(one -> model.worldOf(one.vector()[model.ids.size()]).crashes() == 0).toList();
         if (starts.size() > 1) throw new IllegalArgumentException("A level needs a single start, so start() must not draw at random.");
         start = starts.getFirst().vector();
     }

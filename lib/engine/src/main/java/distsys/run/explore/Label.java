@@ -18,7 +18,7 @@ import java.util.List;
 public record Label(Kind kind, NodeId node, NodeId from, String payload, List<Integer> draws, String wrong, int halt) implements Comparable<Label> {
 
     /** The handler runs to its end. */
-    public static final int WHOLE = 0;
+    public static final int WHOLE = -1;
 
     /** The kinds of steps, in the order in which counterexamples prefer them. */
     public enum Kind {

@@ -42,7 +42,10 @@ public final class Linearizable<V> implements Monitor<Linearizable.Explanations<
         this.seen = seen;
     }
 
-    /** @param seen what a step shows of the clients' operations; null for a step that is no client's */
+    /**
+     * @param seen what a step shows of the clients' operations; null for a step that is no client's. Every answer that it reports counts
+     *             for the client's open operation, so it must leave out late and duplicate replies: see {@link Step#isIgnored}
+     */
     public static <V> Linearizable<V> of(V initial, Sequential<V> object, Function<Step, Seen> seen) {
         return new Linearizable<>(initial, object, seen);
     }

@@ -3,6 +3,7 @@ package distsys.run.explore;
 import distsys.model.Copyable;
 import distsys.model.Node;
 import distsys.model.NodeId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -47,6 +48,20 @@ public final class Program<N extends Node<?>> extends Copyable<Program<N>> {
 
     public Program<N> withIds(List<NodeId> ids) {
         return with(copy -> copy.ids = List.copyOf(ids));
+    }
+
+    /** The same with {@code n} more nodes after those that are there. */
+    public Program<N> withMore(int n, Supplier<? extends N> factory) {
+        var allIds = new ArrayList<>(ids);
+        var allFactories = new ArrayList<Supplier<? extends N>>(factories);
+        for (int i = 0; i < n; i++) {
+            allIds.add(NodeId.of(allIds.size()));
+            allFactories.add(factory);
+        }
+        return with(copy -> {
+            copy.ids = List.copyOf(allIds);
+            copy.factories = List.copyOf(allFactories);
+        });
     }
 
     /** How to make each, by index. */

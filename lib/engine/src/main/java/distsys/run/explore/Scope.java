@@ -26,6 +26,8 @@ public final class Scope extends Copyable<Scope> {
     private Network network = Network.UNORDERED;
     private boolean noOps, timersFifo, settling, crashesBetween;
     private int crashes, restarts, losses, duplicates;
+    /** The indices of the nodes that may crash; null for all. */
+    private List<Integer> crashing;
     private int timeouts = ANY;
     private int cuts = ANY;
     private int clock = ANY;
@@ -107,6 +109,20 @@ public final class Scope extends Copyable<Scope> {
 
     public Scope withCrashes(int crashes) {
         return with(copy -> copy.crashes = crashes);
+    }
+
+    /** The indices of the only nodes that may crash, in order; null if all may. */
+    public List<Integer> crashing() {
+        return crashing;
+    }
+
+    public Scope withCrashing(List<Integer> nodes) {
+        return with(copy -> copy.crashing = nodes.stream().sorted().distinct().toList());
+    }
+
+    /** Whether the node with this index crashes in some runs. */
+    public boolean mayCrash(int node) {
+        return crashes > 0 && (crashing == null || crashing.contains(node));
     }
 
     /**

@@ -10,5 +10,6 @@ import java.util.List;
  * @param from     who sent {@code received}; the node itself for a timer; null for {@code start()}
  * @param received the message or timer; null for {@code start()}
  * @param sent     what it sent, in order
+ * @param isIgnored whether it left its node as it was, and sent nothing; a client does that with a duplicate reply
  */
-public record Step(NodeId node, NodeId from, Object received, List<Envelope> sent) {}
+public record Step(NodeId node, NodeId from, Object received, List<Envelope> sent, boolean isIgnored) {}

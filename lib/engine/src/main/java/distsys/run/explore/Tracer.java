@@ -94,7 +94,11 @@ final class Tracer implements Journal {
 
     private Trace walk(Path path, String explored) {
         List<Outcome> started = model.starts().get(path.start()).started();
-        for (int i = 0; i < locals.length; i++) handle(i, Kind.START, null, null, null, Event.NONE, new Cause.Start(), started.get(i).draws());
+        for (int i = 0; i < locals.length; i++) {
+            Outcome start = started.get(i);
+            if (start.halt() == Label.WHOLE) handle(i, Kind.START, null, null, null, Event.NONE, new Cause.Start(), start.draws());
+            else handle(model.labelOf(start.label()), Kind.START, null, null, null, Event.NONE, new Cause.Start());
+        }
         if (settling != null) {
             settle(path);
         } else {

@@ -49,7 +49,11 @@ final class Naive {
         List<Whole> level = List.of(new Whole(java.util.Collections.nCopies(nodes, part), 0, 0, 0, 0));
         for (int i = 0; i < nodes; i++) {
             var started = new ArrayList<Whole>();
-            for (Whole w : level) started.addAll(start(w, i));
+            for (Whole w : level) {
+                started.addAll(start(w, i));
+                started.addAll(haltsAtOnce(w, i));
+                started.addAll(halts(w, i, table.starts()[i]));
+            }
             level = started;
         }
         long steps = level.size();
@@ -161,6 +165,15 @@ final class Naive {
         Whole after = new Whole(with(w, i, down).parts, w.crashes + 1, w.restarts, w.losses, w.doubles);
         for (int sent = 0; sent < act.sends().size() - (act.sync() ? 0 : 1); sent++) all.add(after = sent(after, i, act.sends().get(sent)));
         return all;
+    }
+
+    /** The node crashes in its first start, just before its first send or sync. */
+    private List<Whole> haltsAtOnce(Whole w, int i) {
+        Act act = table.starts()[i];
+        if (!scope.crashesInside() || w.crashes == scope.crashes() || act.sends().isEmpty() && !act.sync()) return List.of();
+        Part p = w.parts.get(i);
+        var down = new Part(act.state(), false, p.durable, new TreeMap<>(), List.of(), scope.restarts() == 0 ? List.of() : p.inbox);
+        return List.of(new Whole(with(w, i, down).parts, w.crashes + 1, w.restarts, w.losses, w.doubles));
     }
 
     private Whole sent(Whole w, int i, Send s) {

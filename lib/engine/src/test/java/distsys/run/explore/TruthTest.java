@@ -91,7 +91,7 @@ class TruthTest {
 
         @Test @DisplayName("a crash that may be is no point of no return")
         void avoidable() {
-            var ping = explore(2, Ping::new).crashes(1).always("all up", s -> s.isUp(0) && s.isUp(1));
+            var ping = explore(2, Ping::new).crashes(1).crashesBetween().always("all up", s -> s.isUp(0) && s.isUp(1));
             assertEquals(1, ping.pointOfNoReturn("all up").after());
         }
 

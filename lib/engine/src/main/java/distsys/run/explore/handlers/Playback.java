@@ -9,6 +9,7 @@ import distsys.run.Script;
 import distsys.run.explore.values.Copier;
 import distsys.run.explore.values.Member;
 import distsys.run.tape.Tape;
+import distsys.run.world.Outside;
 import distsys.trace.Canon;
 import distsys.trace.ClientCalls;
 import distsys.trace.Times;
@@ -16,6 +17,7 @@ import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -27,6 +29,10 @@ final class Playback implements Client {
     /** The answer to a call or pause: what came, or that nothing came in time. */
     record Heard(Object answer) {}
     record Nothing() {}
+    /** The result of one of the script's draws. */
+    record Drawn(Object value) {}
+    /** Follows all that a script has heard, once it has run to its end. */
+    record Ended() {}
 
     /** Whom the n-th call waits for; null for a pause. Found by running the script up to there. */
     private static final class Waiting extends Error {
@@ -46,23 +52,31 @@ final class Playback implements Client {
     private final Context context;
     private final List<Object> heard;
     private final boolean acts;
-    private int next;
+    /** The position in {@link #heard}, and how many calls and pauses lie before it. */
+    private int next, waits;
     /** Where the script waits; what it does on its way out, in a finally say, has not come to pass. */
     private Waiting waiting;
 
     private Playback(Context context, List<Object> heard, boolean acts) {
         this.context = context;
-        this.heard = heard;
+        this.heard = new ArrayList<>(heard);
         this.acts = acts;
     }
 
-    /** Goes on from the last thing heard to the next wait or the end. */
-    static void resume(Script script, Context context, List<Object> heard) {
-        play(script, new Playback(context, heard, true));
+    /** Goes on from the last thing heard to the next wait or the end, and returns all that the script has heard and drawn by then. */
+    static List<Object> resume(Script script, Context context, List<Object> heard) {
+        var playback = new Playback(context, heard, true);
+        if (play(script, playback) == null) playback.heard.add(new Ended());
+        return List.copyOf(playback.heard);
+    }
+
+    static boolean hasEnded(List<Object> heard) {
+        return !heard.isEmpty() && heard.getLast() instanceof Ended;
     }
 
     /** What the script has heard once it has heard {@code msg}; null if that is not what it waits for. */
     static List<Object> hear(Script script, Context context, NodeId from, Object msg, List<Object> heard) {
+        if (hasEnded(heard)) return null;
         Waiting waiting;
         try (var _ = Tape.mute()) {
             waiting = play(script, new Playback(context, heard, false));
@@ -83,11 +97,15 @@ final class Playback implements Client {
 
     private static Waiting play(Script script, Playback face) {
         refuseCaptured(script.program());
+        var outside = new Outside();
+        outside.meet(script.program().getClass().getNestHost());    // a lambda's code is in the class around it
         try {
             script.program().accept(face);
         } catch (Throwable thrown) {
             if (face.waiting == null || thrown instanceof Steps.Stopped) throw thrown;
         }
+        Outside.Changed changed = outside.changed();
+        if (changed != null) throw changed;
         return face.waiting;
     }
 
@@ -114,13 +132,14 @@ final class Playback implements Client {
         if (next < heard.size()) {
             boolean last = next == heard.size() - 1;
             Object what = heard.get(next++);
+            waits++;
             if (last && acts) Tape.rewind();
-            if (last && acts && what instanceof Heard) context.cancel(new Script.Wake(next));
+            if (last && acts && what instanceof Heard) context.cancel(new Script.Wake(waits));
             return what;
         }
-        if (acts) context.after(Context.delay(time), new Script.Wake(next + 1));
+        if (acts) context.after(Context.delay(time), new Script.Wake(waits + 1));
         Tape.suspend();
-        waiting = new Waiting(on, skipped, next);
+        waiting = new Waiting(on, skipped, waits);
         throw waiting;
     }
 
@@ -153,7 +172,38 @@ final class Playback implements Client {
     }
 
     @Override public Draws random() {
-        throw new IllegalStateException("random() in a script cannot be explored; write one script for each value, or a node class");
+        return new Draws() {
+            @Override public long nextLong() {
+                return drawn(Draws::nextLong);
+            }
+
+            @Override public double nextDouble() {
+                return drawn(Draws::nextDouble);
+            }
+
+            @Override public int nextInt(int n) {
+                return drawn(draws -> draws.nextInt(n));
+            }
+
+            @Override public boolean chance(double p) {
+                return drawn(draws -> draws.chance(p));
+            }
+
+            @Override public Duration delay(Duration least, Duration most) {
+                return drawn(draws -> draws.delay(least, most));
+            }
+
+            @Override public Duration delay(Duration least, Duration most, Duration step) {
+                return drawn(draws -> draws.delay(least, most, step));
+            }
+        };
+    }
+
+    /** Draws the first time that the script gets here, and gives the same value each time after that. */
+    @SuppressWarnings("unchecked")
+    private <T> T drawn(Function<Draws, T> draw) {
+        if (live()) heard.add(new Drawn(draw.apply(context.random())));
+        return (T) ((Drawn) heard.get(next++)).value();
     }
 
     @Override public void log(String text) {

@@ -74,6 +74,7 @@ public final class Stage {
     /** Sends and syncs of the run of now, and the gaps between them; none are kept where nodes crash between handlers only. */
     private int effects;
     private List<Gap> gaps = List.of();
+    private boolean isFirstStart;
     private Journal journal = Journal.NONE;
 
     public Stage(Scope scope, List<NodeId> ids, List<? extends Supplier<? extends Node<?>>> factories, Encoder encoder) {
@@ -123,7 +124,8 @@ public final class Stage {
         running = faces[index];
         sent = new ArrayList<>();
         effects = 0;
-        gaps = scope.crashesInside() && !(cause instanceof Cause.Start) ? new ArrayList<>() : List.of();
+        isFirstStart = cause instanceof Cause.Start;
+        gaps = scope.crashesInside() && scope.mayCrash(index) ? new ArrayList<>() : List.of();
         load(local);
         String sentence = null;
         Throwable thrown = null;
@@ -177,11 +179,12 @@ public final class Stage {
         } else if (cause instanceof Cause.Tick) {
             ticks++;
         } else if (msg == null) {
+            if (Playback.hasEnded(heard)) return;
             timers.clear();
             heard = List.of();
             node = Lifecycle.create(running, factories.get(index));
             if (node == null) throw new IllegalStateException("the supplier gave null instead of a node");
-            if (node instanceof Script script) Playback.resume(script, running, heard); else Lifecycle.start(node);
+            if (node instanceof Script script) heard = Playback.resume(script, running, heard); else Lifecycle.start(node);
         } else {
             if (cause instanceof Cause.Firing(int timer)) timers.remove(timer);
             NodeId from = cause.from(running.id);
@@ -191,14 +194,12 @@ public final class Stage {
 
     private void hear(Script script, NodeId from, Object msg) {
         List<Object> more = Playback.hear(script, running, from, msg, heard);
-        if (more == null) return;                                   // an answer nobody waits for
-        heard = more;
-        Playback.resume(script, running, heard);
+        if (more != null) heard = Playback.resume(script, running, more);      // otherwise nobody waits for it
     }
 
-    /** A send or a sync is about to come. Before the first one a crash is the same as before the handler. */
+    /** A send or a sync is about to come. Before the first one a crash is the same as one before the handler, if the node was there then. */
     private void effect(Supplier<String> before) {
-        if (effects++ > 0 && gaps instanceof ArrayList<Gap>) {
+        if ((effects++ > 0 || isFirstStart) && gaps instanceof ArrayList<Gap> && node != null) {
             gaps.add(new Gap(effects - 1, sent.size(), copier.node(node), new TreeMap<>(durable), before.get()));
         }
     }

@@ -3,7 +3,6 @@ package distsys.run.explore.moves;
 import distsys.model.Keyed;
 import distsys.model.Node;
 import distsys.model.NodeId;
-import distsys.run.Script;
 import distsys.run.explore.Asker;
 import distsys.run.explore.Label;
 import distsys.run.explore.Monitor;
@@ -104,7 +103,7 @@ public final class Model {
     /** A state as it begins: a place for each node, and the world. */
     public record Start(int[] vector, List<Outcome> started) {}
 
-    /** Every state in which a run can begin: one for each sequence of draws in the nodes' {@code start()}. */
+    /** Every state in which a run can begin: one for each sequence of draws, and each crash, in the nodes' {@code start()}. */
     public synchronized List<Start> starts() {
         if (symmetric != null && symmetry == null) beginSymmetry();
         var all = new ArrayList<Start>();
@@ -140,12 +139,12 @@ public final class Model {
                 if (o.sentence() != null) throw new Refused(o.sentence());
                 var more = new ArrayList<>(soFar);
                 more.add(o);
-                starts(more, all);
+                if (crashes(more) <= scope.crashes()) starts(more, all);
             }
             return;
         }
         var vector = new int[ids.size() + 1];
-        World world = worlds.first();
+        World world = worlds.first(crashes(soFar));
         for (int i = 0; i < ids.size(); i++) {
             vector[i] = places.of(locals.get(soFar.get(i).local()), EMPTY);
             if (soFar.get(i).observed() != 0) world = worlds.remember(world, soFar.get(i).observed());
@@ -159,6 +158,10 @@ public final class Model {
         vector[ids.size()] = worlds.number(world);
         if (all.size() == scope.states()) throw new Refused(String.format(Locale.ROOT, "what the nodes draw in start() makes more than %,d states to start in, the whole budget; draw from smaller ranges", scope.states()));
         all.add(new Start(vector, List.copyOf(soFar)));
+    }
+
+    private static int crashes(List<Outcome> started) {
+        return (int) started.stream().filter(o -> o.halt() != Label.WHOLE).count();
     }
 
     // ------------------------------------------------------------------ places
@@ -277,7 +280,7 @@ public final class Model {
             // Draws that make no difference, such as how long a timer waits, are one outcome: the first that gives it.
             Outcome o = outcome(index, local, cause, one, two);
             if (o.draws().isEmpty() || different.add(o.effect())) all.add(o);
-            if (o.sentence() != null || local == null || local.node instanceof Asker || local.node instanceof Script) return;
+            if (o.sentence() != null || one.node() instanceof Asker) return;
             for (Stage.Gap gap : one.gaps()) {
                 Outcome halted = halted(index, local, cause, o, gap);
                 if (different.add(halted.effect())) all.add(halted);
@@ -322,7 +325,8 @@ public final class Model {
         int observed = 0;
         if (!(cause instanceof Cause.Crash || cause instanceof Cause.Tick)) {
             try {
-                observed = worlds.observed(ids.get(index), cause.from(ids.get(index)), local == null ? null : cause.message(local), sent);
+                observed = worlds.observed(ids.get(index), cause.from(ids.get(index)), local == null ? null : cause.message(local), sent,
+                        local != null && known == local.id && sent.isEmpty());
             } catch (Refused failed) {
                 return broken(cause, draws, label, failed.getMessage());
             }
@@ -332,14 +336,16 @@ public final class Model {
 
     /** The node crashes in the middle of what it does in {@code whole}. */
     private Outcome halted(int index, Local local, Cause cause, Outcome whole, Stage.Gap gap) {
-        var left = new Stage.Result(null, gap.node(), false, List.of(), gap.durable(), new TreeMap<>(), local.ticks, local.heard, List.of(), EMPTY, "", null, null,
-                List.of());
+        var left = new Stage.Result(null, gap.node(), false, List.of(), gap.durable(), new TreeMap<>(), local == null ? 0 : local.ticks,
+                local == null ? List.of() : local.heard, List.of(), EMPTY, "", null, null, List.of());
         int[] sends = Arrays.copyOf(whole.sends(), gap.sent());
-        int label = label(cause.label(ids.get(index), local, whole.draws()).halted(gap.effects(), gap.before()));
+        // The first start is no step, so it has no label of its own; only where it halts is ever read.
+        Label step = (local == null ? new Cause.Restart() : cause).label(ids.get(index), local, whole.draws());
+        int label = label(step.halted(gap.effects(), gap.before()));
         Object message = cause.message(local);
         int observed;
         try {
-            observed = worlds.observed(ids.get(index), cause.from(ids.get(index)), message, Arrays.stream(sends).mapToObj(parcels::get).toList());
+            observed = worlds.observed(ids.get(index), cause.from(ids.get(index)), message, Arrays.stream(sends).mapToObj(parcels::get).toList(), false);
         } catch (Refused failed) {
             return broken(cause, whole.draws(), label, failed.getMessage());
         }

@@ -62,7 +62,7 @@ final class Moves {
             deliveries();
             firings();
             if (scope.clock() != Scope.ANY && local.ticks < scope.clock()) react(new Cause.Tick(), place.inbox, true);
-            if (scope.crashes() > 0 && !(local.node instanceof Asker)) crashes();
+            if (scope.mayCrash(local.index) && !(local.node instanceof Asker)) crashes();
         } else if (scope.restarts() > 0) {
             react(new Cause.Restart(), place.inbox, true);
         }
@@ -163,7 +163,10 @@ final class Moves {
     }
 
     private boolean hasEffect(List<Outcome> all) {
-        for (int i = 0; i < all.size(); i++) if (all.get(i).local() != local.id || all.get(i).sends().length > 0) return true;
+        for (int i = 0; i < all.size(); i++) {
+            Outcome o = all.get(i);
+            if (o.local() != local.id || o.sends().length > 0 || o.observed() != 0) return true;
+        }
         return false;
     }
 

@@ -39,8 +39,8 @@ public final class Observer {
     }
 
     /** @throws Refused if it fails, or spoils a message */
-    Object observe(NodeId node, NodeId from, Object received, List<Parcel> sent) {
-        var step = new Step(node, from, received, sent.stream().map(parcel -> parcel.envelope).toList());
+    Object observe(NodeId node, NodeId from, Object received, List<Parcel> sent, boolean isIgnored) {
+        var step = new Step(node, from, received, sent.stream().map(parcel -> parcel.envelope).toList(), isIgnored);
         Object o;
         try {
             o = Guard.ask(WHO, () -> monitor.observe(step));

@@ -178,6 +178,10 @@ public final class Symmetry {
     }
 
     private void add(int[] nodes) {
+        if (Arrays.stream(nodes).mapToObj(model.scope::mayCrash).distinct().count() > 1) {
+            throw new Refused("symmetric(…) takes all " + Canon.name(firsts.get(nodes[0]).getClass()) + " nodes for one another, but crashing(…)"
+                    + " names only some of them; name all or none, or explore without symmetric(…)");
+        }
         for (int i : nodes) kindOf[i] = kinds.size();
         kinds.add(nodes);
         firstExchange.add(exchanges.size());

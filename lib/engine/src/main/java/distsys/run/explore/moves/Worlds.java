@@ -40,9 +40,9 @@ final class Worlds {
         delta(Delta.NONE);
     }
 
-    /** Before the first step. */
-    World first() {
-        return new World(0, 0, 0, 0, 0, 0, monitor == null ? 0 : memory(monitor.initial()));
+    /** Before the first step. @param crashes how many nodes have crashed in their start */
+    World first(int crashes) {
+        return new World(crashes, 0, 0, 0, 0, 0, monitor == null ? 0 : memory(monitor.initial()));
     }
 
     /** The number of what a step takes from the budgets and shows the monitor. */
@@ -55,8 +55,8 @@ final class Worlds {
     }
 
     /** What the monitor sees of a step, as a number; 0: nothing. @throws Refused if it fails */
-    int observed(NodeId node, NodeId from, Object received, List<Parcel> sent) {
-        Object o = monitor == null ? null : monitor.observe(node, from, received, sent);
+    int observed(NodeId node, NodeId from, Object received, List<Parcel> sent, boolean isIgnored) {
+        Object o = monitor == null ? null : monitor.observe(node, from, received, sent, isIgnored);
         return o == null ? 0 : observations.number(encoder.bytes(o), o) + 1;
     }
 
