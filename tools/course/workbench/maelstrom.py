@@ -28,8 +28,8 @@ PASSED_ON = (
     ("node-count", "N", "how many nodes, called n0, n1, … (5)"),
     ("rate", "R", "requests a second, all clients together; 0: none; max: as fast as answers come (5)"),
     ("time-limit", "SECONDS", "of load (60)"), ("concurrency", "N", "clients: a number, or a multiple of the nodes such as 2n (1n)"),
-    ("latency", "MS", "mean delay of a message between nodes (0, but 1 in a sweep with --seeds)"),
-    ("latency-dist", "NAME", "constant, uniform or exponential (constant, but exponential with --seeds and no --latency)"),
+    ("latency", "MS", "mean delay of a message between nodes (0, but 1 in the simulator)"),
+    ("latency-dist", "NAME", "constant, uniform or exponential (constant, but exponential in the simulator without --latency)"),
     ("topology", "NAME", "of broadcast: line, grid, tree, tree2, tree3, tree4, total (grid)"),
     ("nemesis", "FAULTS", "partition, kill, pause; several with commas (none). Each strikes when the load begins, "
                           "then ends and strikes again at random times"),

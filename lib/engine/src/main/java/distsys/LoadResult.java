@@ -38,6 +38,10 @@ import java.util.function.Supplier;
  * <p>The verdict is "cannot tell" if a run found no violation, but did not test the workload's promise:
  * <ul>
  *   <li>Any workload: no client made a request, or every request of one kind failed, but each during a fault.
+ *   <li>The nodes exchanged messages, but no two requests overlapped; or a fault that was asked for never came. In a sweep, one seed
+ *       without either gap is enough.
+ *   <li>A node stopped responding without a fault, and no availability was given.
+ *   <li>In virtual time: a Java node uses threads or real time, or a sweep's seed did not repeat.
  *   <li>In virtual time: the clock stalled because events that take no time kept causing each other, a Java handler took too long, or a
  *       program needed real time. Missing responses and values then prove nothing, but a wrong response still counts.
  *   <li>In real time: values or responses are missing, but an overloaded workbench delayed half of the messages by 250 ms or more.
@@ -49,8 +53,6 @@ import java.util.function.Supplier;
  *   <li>{@code lin-kv} and the transactions: no request read what another wrote.
  *   <li>{@code lin-kv}: all reads or all compare-and-sets were refused, but each refusal may be correct.
  * </ul>
- *
- * <p>If nodes exchanged messages and a run passes although no two requests overlapped, a note says so ({@code caveat} in {@link #json}).
  *
  * <h2>What clients accept</h2>
  *
@@ -167,11 +169,9 @@ public final class LoadResult implements Shown {
         return run.json();
     }
 
-    /** What the clients saw. An empty history satisfies every model, so a warning is printed if the run ended before any request. */
+    /** What the clients saw. */
     public History history() {
-        History history = run.history();
-        if (history.size() == 0 && !isValid()) Prints.note("history", why(), "this history is empty, so it proves nothing: " + why());
-        return history;
+        return run.history();
     }
 
     /** What the requests had occasion to show: how many of each kind, how many were open at once, how many reads overlap a write. */
@@ -213,15 +213,13 @@ public final class LoadResult implements Shown {
 
     private String setting() {
         Options o = run.options();
-        String latency = o.hasSweepLatency() ? ", latency " + o.distribution() : "";
+        String latency = o.hasDefaultDelay() ? ", latency " + o.distribution() : "";
         return o.workload() + " on " + Plural.of(o.nodes(), "node") + latency + ", seed " + o.seed();
     }
 
-    /** The calls that repeat the run that a sweep chose. A single run has no delay unless it is given the sweep's. */
+    /** The calls that repeat the run that a sweep chose. */
     private String repeat() {
-        Options o = run.options();
-        String latency = o.hasSweepLatency() ? ".latency(ms(" + o.latency().toMillis() + "), \"" + o.latencyDist() + "\")" : "";
-        return (sweep.repeats() ? " To repeat it: " : " To try it again: ") + latency + ".seed(" + seed() + ").run()";
+        return (sweep.repeats() ? " To repeat it: " : " To try it again: ") + ".seed(" + seed() + ").run()";
     }
 
     /** The first events. */
@@ -276,12 +274,9 @@ public final class LoadResult implements Shown {
         }
         if (sweep != null) {
             String seeds = sweep.summary() + (sweep.needsALook() ? repeat() : "");
-            list = cannotTell && sweep.repeats() ? list.undecided("seeds", seeds)
+            list = cannotTell ? list.undecided("seeds", seeds)
                     : list.check("seeds", isValid() && sweep.repeats(), seeds);
         }
-        String warning = inCell(run.warning());
-        if (!warning.isEmpty() && (factory == null || sweep != null)) list = list.check("warning", false, warning);
-        if (!run.caveat().isEmpty()) list = list.check("note", true, inCell(run.caveat()));
         if (run.needsRealTime()) list = list.check("next", false, "to run it in real time, call runAsProcesses()");
         if (run.wasCutShort()) return list;
         double succeeded = number("availability", "ok-fraction");

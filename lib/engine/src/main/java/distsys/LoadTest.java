@@ -183,7 +183,8 @@ public final class LoadTest {
     }
 
     /**
-     * Runs it in the simulator, in virtual time.
+     * Runs it in the simulator, in virtual time. Unless you set a latency, it uses {@code latency(ms(1), "exponential")}, so that requests
+     * overlap and races show. {@code latency(ms(0))} runs it without a delay.
      *
      * <p>Unlike with processes, a message is lost if its link is cut when it is sent, and not only when it would arrive. A client keeps its
      * name after an operation with an unknown outcome.
@@ -195,10 +196,7 @@ public final class LoadTest {
 
     /**
      * Runs the seeds from {@code first} to {@code last}, both included, on all cores. The result is that of the lowest seed that does not
-     * pass; if all do, of the lowest with a warning, or else of {@code first}. That seed runs twice, to check that it repeats.
-     *
-     * <p>Unless you set a latency, a sweep uses {@code latency(ms(1), "exponential")}, so that requests overlap and races show. Add that
-     * call to repeat one of its seeds with {@link #run}. {@code latency(ms(0))} sweeps without a delay.
+     * pass; if all do, of the lowest that has tested all that was asked. That seed runs twice, to check that it repeats.
      *
      * <p>Two runs are identical only if all their messages and log lines are. The second run keeps its first 500,000 events, or 40 MB of
      * messages and log lines, but only 10,000 events for a Java node that passes. Its view covers a few thousand of them, and for
@@ -213,7 +211,7 @@ public final class LoadTest {
         Launch launch = path == null ? null : lockStep();
         var done = new AtomicLong();
         try (var _ = Patience.with(seconds -> done + " of " + count + " seeds after " + seconds + " s")) {
-            SeedSweep sweep = SeedSweep.of(options.forSweep().withSeed(first), count, (seeded, keep) -> launch == null
+            SeedSweep sweep = SeedSweep.of(options.withSeed(first), count, (seeded, keep) -> launch == null
                     ? InTheSimulator.run(seeded, factory, keep) : InTheSimulator.run(seeded, launch, keep), done::incrementAndGet);
             return new LoadResult(sweep.run(), factory, sweep);
         }

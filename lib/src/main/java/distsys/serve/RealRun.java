@@ -120,16 +120,16 @@ public final class RealRun implements Shown {
         if (answered() == 0) return cannotTell("No call was answered.");
         Checked checked = Lab.check(history(), Lab.linearizable(Lab.keyValue()));
         if (!checked.passes()) return checked;
-        return verdict(Verdict.PASS, "Linearizable: " + Plural.of(history().operations().size(), "operation")
+        return verdict(history(), Verdict.PASS, "Linearizable: " + Plural.of(history().operations().size(), "operation")
                 + ". The replay reproduced all " + Plural.of(replay.compared(), "message") + " that arrived from the servers.");
     }
 
     private static Checked cannotTell(String why) {
-        return verdict(Verdict.UNKNOWN, "Cannot tell whether the run is linearizable. " + why);
+        return verdict(History.of(List.of()), Verdict.UNKNOWN, "Cannot tell whether the run is linearizable. " + why);
     }
 
-    private static Checked verdict(Verdict verdict, String why) {
-        return Lab.check(History.of(List.of()), new Checker() {
+    private static Checked verdict(History history, Verdict verdict, String why) {
+        return Lab.check(history, new Checker() {
             @Override public String model() {
                 return "linearizable";
             }

@@ -16,6 +16,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -56,7 +57,12 @@ class GlomersTest {
             assertTrue(row.path("met").asBoolean() || row.path("metric").asText().equals("answer-median"), row.toString());
             assertEquals(1, row.path("runs").size());
         }
-        assertTrue(told.text().contains("\"target\" : \"< 4.99\""), "5c is compared with 5b");
+        var perRequest = new HashMap<String, JsonNode>();
+        for (JsonNode row : new ObjectMapper().readTree(told.text())) {
+            if (row.path("metric").asText().equals("msgs-per-op")) perRequest.put(row.path("workload").asText(), row);
+        }
+        assertEquals(perRequest.get("5b").path("value").asDouble(),
+                Double.parseDouble(perRequest.get("5c").path("target").asText().substring("< ".length())), 0.01, "5c is compared with 5b");
     }
 
     @Test @DisplayName("are a table with the target beside what was measured")

@@ -131,15 +131,15 @@ class SeedSweepTest {
         }
     }
 
-    @Test void warnsOfASilentNodeOnAnySeedUnlessAFaultExplainsIt() {
+    @Test void cannotTellWithASilentNodeOnAnySeedUnlessAFaultExplainsIt() {
         Options ids = Options.of("unique-ids").withNodes(1).withTime(Duration.ofSeconds(2));
         Examination run = SeedSweep.of(ids, 4, (o, _) -> InTheSimulator.run(o, () -> new Stalls(o.seed() < 3 ? 99 : 2)), () -> { }).run();
-        assertEquals(Verdict.PASS, run.verdict());
+        assertEquals(Verdict.UNKNOWN, run.verdict());
         assertEquals(3, run.options().seed());
-        assertTrue(run.warning().startsWith("n0 (since "), run.warning());
+        assertTrue(run.why().startsWith("n0 (since "), run.why());
         Examination killed = InTheSimulator.run(ids.withNemesis(List.of("kill"), Duration.ofSeconds(1)), () -> new Stalls(99));
         assertFalse(killed.history().operations().getLast().isOk());
-        assertEquals("", killed.warning());
+        assertEquals(Verdict.PASS, killed.verdict(), killed.why());
     }
 
     @Test void sweepsInACell() {

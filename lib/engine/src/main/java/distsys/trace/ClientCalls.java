@@ -167,6 +167,7 @@ public final class ClientCalls {
 
     /** Which call of this history could not be paired with a reply, and what to do about it; empty if there is none. */
     public static String doubt(History history) {
+        if (history.size() == 0) return "It has no operations, so nothing was checked.";
         return history.operations().stream().filter(o -> o.isPending() && AMBIGUOUS.equals(o.output())).findFirst()
                 .map(o -> "The run does not show which reply answers " + o.process() + "'s " + o.f() + " (operation " + o.index()
                         + "). To settle it, " + NUMBERING + ", and send them with client.ask(…).").orElse("");

@@ -93,8 +93,9 @@ public final class Main {
         number("seeds", 1);                                 // reports a wrong number before anything is built
         int count = number("test-count", 1);
         for (int i = 0; i < count; i++) {
-            Options o = parsed().withSeed(parsed().seed() + i);
-            Examination run = options.containsKey("virtual") ? virtual(o) : onProcesses(o, realTime(), this::report);
+            boolean isVirtual = options.containsKey("virtual");
+            Options o = parsed(isVirtual).withSeed(seed() + i);
+            Examination run = isVirtual ? virtual(o) : onProcesses(o, realTime(), this::report);
             verdict = verdict.worse(run.verdict());
             if (run.verdict() != Verdict.PASS) break;
         }
@@ -138,7 +139,7 @@ public final class Main {
         SeedSweep sweep = simulating(o, simulator);
         Examination run = sweep.run();
         var closing = new ArrayList<String>();
-        String repeat = option("typed", "") + impliedLatency(o) + " --virtual --seed " + run.options().seed()
+        String repeat = option("typed", "") + " --virtual --seed " + run.options().seed()
                 + option("typed-arguments", "");
         if (options.containsKey("seeds")) {
             closing.add(sweep.summary());
@@ -160,12 +161,6 @@ public final class Main {
         report(run, folder);
         if (!closing.isEmpty() && !options.containsKey("json")) System.out.println("\n" + String.join("\n", closing));
         return run;
-    }
-
-    /** The options for the latency that a sweep chose itself, which a single run must be given. */
-    private String impliedLatency(Options o) {
-        if (options.containsKey("latency") || o.latency().isZero()) return "";
-        return " --latency " + o.latency().toMillis() + (options.containsKey("latency-dist") ? "" : " --latency-dist " + o.latencyDist());
     }
 
     /** Without --seeds there is one run, which is not repeated. */
@@ -229,8 +224,7 @@ public final class Main {
 
     /** One table: the same workload in virtual time and on processes. */
     private int compare() throws Exception {
-        Options o = parsed();
-        Examination simulated = virtual(o), real = onProcesses(o, realTime(), this::report);
+        Examination simulated = virtual(parsed(true)), real = onProcesses(parsed(false), realTime(), this::report);
         var rows = new ArrayList<String[]>();
         rows.add(new String[] {"", "simulator", "processes"});
         rows.add(new String[] {"verdict", RunFolder.mark(simulated.verdict()), RunFolder.mark(real.verdict())});
@@ -261,8 +255,6 @@ public final class Main {
         String why = run.why().startsWith(prefix) ? run.why().substring(prefix.length()) : run.why();
         System.out.println(prefix + RunFolder.mark(run.verdict()) + ". " + why);
         for (String more : run.otherTroubles()) System.out.println("also: " + more);
-        if (!run.warning().isEmpty()) System.out.println("warning: " + run.warning());
-        if (!run.caveat().isEmpty()) System.out.println("note: " + run.caveat());
         if (!run.account().lastLines().isEmpty()) {
             System.out.println("its last lines:");
             for (String line : run.account().lastLines()) System.out.println("  | " + line);
@@ -348,13 +340,13 @@ public final class Main {
         return Duration.ofNanos((long) nanos);
     }
 
-    private Options withLatency(Options o) {
+    private Options withLatency(Options o, boolean isVirtual) {
         if (options.containsKey("latency")) o = o.withLatency(duration("latency", 0, 1e6), o.latencyDist());
-        if (options.containsKey("seeds")) o = o.forSweep();
+        if (isVirtual) o = o.simulated();
         return o.withLatency(o.latency(), option("latency-dist", o.latencyDist()));
     }
 
-    private Options parsed() {
+    private Options parsed(boolean isVirtual) {
         Options o = Options.of(option("workload", "lin-kv"));
         // As with Maelstrom, a number of nodes overrides their names.
         o = options.containsKey("nodes") && !options.containsKey("node-count") ? o.withNames(List.of(option("nodes", "").split(",")))
@@ -362,7 +354,7 @@ public final class Main {
         List<String> nemesis = new ArrayList<>();
         for (String name : option("nemesis", "").split("[,\\s]+")) if (!name.isEmpty() && !name.equals("none")) nemesis.add(name);
         double rate = option("rate", "").equals("max") ? Options.AS_FAST_AS_ANSWERS_COME : decimal("rate", o.rate());
-        return withLatency(o).withRate(rate).withTime(duration("time-limit", o.time().toSeconds(), 1e9))
+        return withLatency(o, isVirtual).withRate(rate).withTime(duration("time-limit", o.time().toSeconds(), 1e9))
                 .withConcurrency(clients(o.nodes())).withTopology(option("topology", o.topology()))
                 .withNemesis(nemesis, duration("nemesis-interval", o.interval().toSeconds(), 1e9), Nemesis.Rhythm.RANDOM)
                 .withAvailability(availability()).withModels(option("consistency-models", o.models()))

@@ -198,8 +198,6 @@ final class RunFolder {
         var out = new StringBuilder("<div class='card'><h1 class='").append(run.verdict().word()).append("'>").append(Markup.xml(run.options().workload())).append(": ")
                 .append(mark(run.verdict())).append("</h1><p class='why ").append(run.verdict().word()).append("'>").append(Markup.xml(run.why())).append("</p>");
         for (String more : run.otherTroubles()) out.append("<p>Also: ").append(Markup.xml(more)).append("</p>");
-        if (!run.warning().isEmpty()) out.append("<p class='why unknown'>Warning: ").append(Markup.xml(run.warning())).append("</p>");
-        if (!run.caveat().isEmpty()) out.append("<p>Note: ").append(Markup.xml(run.caveat())).append("</p>");
         List<String> last = run.account().lastLines();
         if (!last.isEmpty()) out.append("<p class='sub'>Its last lines:</p><pre>").append(Markup.xml(String.join("\n", last))).append("</pre>");
         return out.append("<p class='sub'>").append(Markup.xml(program + " · " + setting(run.options()))).append("</p></div>").toString();

@@ -51,7 +51,7 @@ class SavedRunsTest {
     Stream<DynamicTest> again() {
         return CASES.stream().map(c -> DynamicTest.dynamicTest(c.workload + " by " + c.node.getSimpleName(), () -> {
             Options options = Options.of(c.workload).withNodes(1).withRate(50).withTime(Duration.ofSeconds(4));
-            Examination run = InTheSimulator.run(c.workload.equals("kafka") ? options.withConcurrency(2) : options, Main.factory(c.node));
+            Examination run = InTheSimulator.run(options.withConcurrency(2), Main.factory(c.node));
             assertEquals(c.verdict, run.verdict(), run.why());
             for (HistoryFormat format : List.of(HistoryFormat.JSON, HistoryFormat.EDN)) {
                 History saved = HistoryFile.parse("h", HistoryFile.text(run.history(), format), null);

@@ -208,7 +208,8 @@ class WorkloadTest {
     void asksForFaults() {
         Options echo = options("echo", 1, 20).withTime(Duration.ofSeconds(2));
         Examination late = run(echo.withNemesis(List.of("kill"), THREE), Echoer.class);
-        assertTrue(late.why().endsWith("; but there was no kill, which was asked for: calm comes first, for 3 s"), late.why());
+        assertEquals(Verdict.UNKNOWN, late.verdict());
+        assertTrue(late.why().equals("there was no kill, which was asked for: calm comes first, for 3 s"), late.why());
         Examination alone = run(echo.withNemesis(PARTITION, THREE, Nemesis.Rhythm.RANDOM), Echoer.class);
         assertTrue(alone.why().endsWith("no partition, which was asked for: one node cannot be cut off from others"), alone.why());
         Examination cut = run(echo.withNodes(2).withNemesis(PARTITION, THREE, Nemesis.Rhythm.RANDOM), Echoer.class);

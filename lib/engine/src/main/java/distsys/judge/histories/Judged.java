@@ -4,6 +4,7 @@ import distsys.judge.check.Checker;
 import distsys.judge.check.Judgement;
 import distsys.judge.check.Ruling;
 import distsys.judge.check.Verdict;
+import distsys.trace.ClientCalls;
 import distsys.trace.History;
 import distsys.trace.file.Recorded;
 import java.util.List;
@@ -27,6 +28,8 @@ record Judged(Verdict verdict, List<String> anomalies, String why, Ruling shown)
             judgement = checker.check(History.of(recorded.history().operations()));
             if (judgement.verdict() != Verdict.FAIL) return new Judged(Verdict.UNKNOWN, List.of(), with(recorded.note(), SAME_TIME), null);
         }
+        String doubt = judgement.verdict() == Verdict.PASS ? ClientCalls.doubt(recorded.history()) : "";
+        if (!doubt.isEmpty()) return new Judged(Verdict.UNKNOWN, List.of(), "Cannot tell whether the history is " + checker.model() + ". " + doubt, null);
         Ruling shown = judgement.verdict() == Verdict.FAIL && judgement instanceof Ruling ruling ? ruling : null;
         return new Judged(judgement.verdict(), judgement.anomalies(), with(recorded.note(), judgement.why()), shown);
     }

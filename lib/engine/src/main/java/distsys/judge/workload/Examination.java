@@ -39,6 +39,8 @@ public final class Examination {
     private final Map<String, Object> results = new LinkedHashMap<>();
     private final List<String> troubles = new ArrayList<>();
     private Verdict verdict = Verdict.PASS;
+    /** Whether nothing is wrong with the run, except that by chance it left something untested. */
+    private boolean hasOnlyGaps;
     private String praise = "";
 
     private Examination(Load load, Account account) {
@@ -62,7 +64,7 @@ public final class Examination {
         // Last reads, and echoes, must come in time; what the other workloads find wrong is so however late it came.
         boolean timed = load.workload.hasLast() || load.workload instanceof Echo;
         Verdict found = report(findings, timed);
-        praise = findings.why() + calm();
+        praise = findings.why();
         List<String> untested = stats();
         availability();
         untested.forEach(why -> trouble(Verdict.UNKNOWN, why));
@@ -72,11 +74,33 @@ public final class Examination {
         workload.put("valid?", valid(found));
         workload.putAll(findings.fields());
         results.put("workload", workload);
+        if (!wasCutShort() && delay() < LATE) silentNodes();
+        if (verdict == Verdict.PASS) {
+            missingFaults();
+            overlap();
+            hasOnlyGaps = verdict != Verdict.PASS;
+        }
+        conclude();
+        results.put("seed", load.options.seed());
+    }
+
+    private void conclude() {
         results.put("valid?", valid(verdict));
         results.put("why", why());
-        if (!wasCutShort() && delay() < LATE) silentNodes();
-        if (verdict == Verdict.PASS) overlap();
-        results.put("seed", load.options.seed());
+    }
+
+    /** Withdraws a pass, for a reason that the run itself does not show. */
+    void doubt(String why) {
+        if (!isSound()) return;
+        verdict = Verdict.UNKNOWN;
+        hasOnlyGaps = false;
+        troubles.addFirst(why);
+        conclude();
+    }
+
+    /** Whether it has passed, or lacks only what another seed may supply: requests that overlap, or a fault that was asked for. */
+    boolean isSound() {
+        return verdict == Verdict.PASS || hasOnlyGaps;
     }
 
     /** Records a failure that the workload found, and returns how far its verdict holds for this run. */
@@ -173,16 +197,17 @@ public final class Examination {
         return load.workload.mayRefuse(withoutFault, load) ? "each refusal may be correct" : "";
     }
 
-    /** Names the faults that were asked for and never made: what the verdict says was seen without them. */
-    private String calm() {
+    /** Names the faults that were asked for and never made. */
+    private void missingFaults() {
         var missing = new LinkedHashSet<>(load.options.nemesis());
         for (Fault f : faults) {
             if (load.hasBegun() && f.at().toNanos() < load.end() - load.began()) missing.remove(Nemesis.name(f));
         }
-        if (missing.isEmpty()) return "";
+        if (missing.isEmpty()) return;
         String why = load.options.nodes() == 1 && missing.equals(Set.of("partition")) ? ": one node cannot be cut off from others"
-                : load.options.rhythm() == Nemesis.Rhythm.STEADY ? ": calm comes first, for " + Times.text(load.options.interval()) : "";
-        return "; but there was no " + String.join(" and no ", missing) + ", which was asked for" + why;
+                : load.options.rhythm() == Nemesis.Rhythm.STEADY ? ": calm comes first, for " + Times.text(load.options.interval())
+                : ": try a longer run";
+        trouble(Verdict.UNKNOWN, "there was no " + String.join(" and no ", missing) + ", which was asked for" + why);
     }
 
     private static Map<String, Object> counts(int[] kinds) {
@@ -208,8 +233,9 @@ public final class Examination {
                 100 * load.options.availability(), load.tell(first), load.error(first)));
     }
 
-    /** Only a warning: the engine fails a node that sends nothing at all for long enough. A timeout during a fault proves nothing. */
+    /** What such a node would have said is unknown. The engine fails one that sends nothing at all. A timeout during a fault proves nothing. */
     private void silentNodes() {
+        if (load.options.availability() >= 0) return;   // the user has said how many requests may go unanswered
         var unanswered = new TreeMap<String, List<Operation>>();
         for (Operation o : history.operations()) {
             if (load.detail(o).timedOut) unanswered.computeIfAbsent(load.node(o), _ -> new ArrayList<>()).add(o);
@@ -219,8 +245,8 @@ public final class Examination {
         if (unanswered.isEmpty()) return;
         var nodes = new ArrayList<String>();
         unanswered.forEach((node, requests) -> nodes.add(node + " (since " + Times.text(requests.getFirst().calledAt()) + ")"));
-        results.put("warning", String.join(", ", nodes) + " stopped responding although still running. Is there a deadlock?"
-                + (load.options.availability() < 0 ? " With --availability total, any unanswered request fails the test." : ""));
+        trouble(Verdict.UNKNOWN, String.join(", ", nodes) + " stopped responding although still running. Is there a deadlock?"
+                + " With --availability total, any unanswered request fails the test.");
     }
 
     private boolean overlapsAFault(Operation o) {
@@ -228,31 +254,18 @@ public final class Examination {
         return Nemesis.strikesBetween(faults, o.calledAt() - load.began(), end - load.began());
     }
 
-    /** A pass says little about races if each request finished before the next began. Nodes that send nothing have no such races. */
+    /** A run says nothing about races if each request finished before the next began. Nodes that send nothing have no such races. */
     private void overlap() {
-        if (account.traffic().serversSent() == 0) return;
-        int lastEnd = -1;
-        boolean tookTime = false;
-        for (Operation o : history.operations()) {
-            if (load.isLast(o)) continue;               // the last reads always begin together, but no write is among them
-            if (o.called() < lastEnd) return;
-            lastEnd = o.returned();
-            tookTime |= o.returnedAt() > o.calledAt();
-        }
+        if (account.traffic().serversSent() == 0 || load.hasOverlapped()) return;
         boolean instant = isVirtual() && load.options.latency().isZero();
-        if (!instant && !tookTime) return;              // the nodes respond first and talk afterwards, so no load would overlap
+        if (!instant && !load.hasTakenTime()) return;   // the nodes respond first and talk afterwards, so no load would overlap
         String advice = load.options.clients() == 1 ? "There was only one client; try a higher --concurrency."
                 : instant ? "Messages took no time; try --latency 1." : "Try a higher --rate.";
-        results.put("caveat", "No two requests overlapped, so races between them were not tested. " + advice);
+        trouble(Verdict.UNKNOWN, "no two requests overlapped, so races between them were not tested. " + advice);
     }
 
     private boolean isVirtual() {
         return account.delays().length == 0;
-    }
-
-    /** For a sweep, in which the requests of another seed did overlap. */
-    void dropCaveat() {
-        results.remove("caveat");
     }
 
     private void net() {
@@ -310,16 +323,6 @@ public final class Examination {
     /** Whether there is no verdict because a program did something that only a run in real time can test. */
     public boolean needsRealTime() {
         return verdict == Verdict.UNKNOWN && account.limit() == Account.Limit.NEEDS_REAL_TIME;
-    }
-
-    /** Names the nodes that stopped responding, whatever the verdict; empty if none did. */
-    public String warning() {
-        return (String) results.getOrDefault("warning", "");
-    }
-
-    /** For a run that passed although no two requests overlapped: says so, and what to change. Otherwise empty. */
-    public String caveat() {
-        return (String) results.getOrDefault("caveat", "");
     }
 
     /** The sentence beside the verdict: the first trouble; if there is none, what was checked. */

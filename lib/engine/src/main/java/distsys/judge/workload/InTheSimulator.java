@@ -1,6 +1,5 @@
 package distsys.judge.workload;
 
-import distsys.judge.check.Verdict;
 import distsys.model.Node;
 import distsys.run.Outcome;
 import distsys.run.Prints;
@@ -8,10 +7,12 @@ import distsys.run.maelstrom.LockStep;
 import distsys.run.maelstrom.Plan;
 import distsys.run.maelstrom.Virtual;
 import distsys.run.program.Launch;
+import distsys.run.world.Inspector;
+import java.util.LinkedHashSet;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** A workload in virtual time. */
+/** A workload in virtual time. Except in a check, messages get {@linkplain Options#simulated a small delay} unless a latency is given. */
 public final class InTheSimulator {
 
     private static final int KEEP = Virtual.SHORT_TRACE;
@@ -43,13 +44,24 @@ public final class InTheSimulator {
 
     /** Runs the workload without examining it, and keeps the nodes' fields for a picture. */
     public static Outcome<Node<?>> simulate(Options options, Supplier<? extends Node<?>> factory) {
-        return Virtual.simulate(plan(new Load(options)), factory);
+        return Virtual.simulate(plan(new Load(options.simulated())), factory);
     }
 
     /** Runs the workload on nodes that {@code factory} makes, and examines what happened. */
     public static Examination run(Options options, Supplier<? extends Node<?>> factory) {
-        var load = new Load(options);
-        return Examination.of(load, Virtual.run(plan(load), false, factory));
+        return examined(options, KEEP, false, factory);
+    }
+
+    private static Examination examined(Options options, int keep, boolean withFields, Supplier<? extends Node<?>> factory) {
+        var load = new Load(options.simulated());
+        var classes = new LinkedHashSet<Class<?>>();
+        Examination run = Examination.of(load, Virtual.run(plan(load, keep), withFields, () -> {
+            Node<?> node = factory.get();
+            classes.add(node.getClass());
+            return node;
+        }));
+        classes.stream().flatMap(type -> Inspector.realTimeIn(type).stream()).findFirst().ifPresent(run::doubt);
+        return run;
     }
 
     /**
@@ -57,19 +69,17 @@ public final class InTheSimulator {
      * A longer run that does not pass is repeated, to keep more events without them.
      */
     public static Examination run(Options options, Supplier<? extends Node<?>> factory, int keep) {
-        var load = new Load(options);
-        Examination run = Examination.of(load, Virtual.run(plan(load, Math.min(keep, KEEP)), keep > 0, factory));
-        if (keep <= KEEP || run.verdict() == Verdict.PASS || run.account().trace().isWhole()) return run;
+        Examination run = examined(options, Math.min(keep, KEEP), keep > 0, factory);
+        if (keep <= KEEP || run.isSound() || run.account().trace().isWhole()) return run;
         try (var _ = Prints.leftOut()) {
-            var again = new Load(options);
-            Examination longer = Examination.of(again, Virtual.run(plan(again, keep), false, factory));
+            Examination longer = examined(options, keep, false, factory);
             return longer.why().equals(run.why()) ? longer : run;
         }
     }
 
     /** Runs it with {@link LockStep#run}, keeping the first {@code keep} events. The digest covers all events, including stderr. */
     public static Examination run(Options options, Launch launch, int keep) {
-        var load = new Load(options);
+        var load = new Load(options.simulated());
         return Examination.of(load, LockStep.run(plan(load, keep), launch));
     }
 }

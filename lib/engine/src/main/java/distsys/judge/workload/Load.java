@@ -16,6 +16,8 @@ import java.util.Map;
  * The load of one run: its clients, when they ask, and what they saw. First every node is set up, if the workload wants that; then
  * requests come at random gaps, uniform between 0 and twice the mean, each from the client that has been free longest; after the time limit,
  * for workloads that ask once more, {@link #QUIET} without requests, then the last ones.
+ *
+ * <p>At a low rate, requests may never overlap, and the run would have no verdict. So if none have by half-time, the rest come in pairs.
  */
 public final class Load {
 
@@ -60,6 +62,8 @@ public final class Load {
     private final Draws draws;
     private final Duration quiet;
     private int settingUp, succeeded, failed;
+    private long latestCall;
+    private boolean hasOverlapped, hasTakenTime, isInPairs, awaitsPartner;
     private long began, nextSlot, ended = Long.MAX_VALUE;
 
     public Load(Options options) {
@@ -132,8 +136,24 @@ public final class Load {
         if (options.rate() == 0) return Long.MAX_VALUE;
         if (options.rate() == Options.AS_FAST_AS_ANSWERS_COME) return Math.max(now, previous + LEAST_GAP);
         long slot = Math.max(nextSlot, now);
-        nextSlot = slot + (long) (2e9 / options.rate() * draws.nextDouble());
+        isInPairs |= !hasOverlapped && hasTakenTime && isHalfOver(now);
+        awaitsPartner = isInPairs && !awaitsPartner;
+        nextSlot = awaitsPartner ? slot : slot + (long) ((isInPairs ? 4e9 : 2e9) / options.rate() * draws.nextDouble());
         return slot;
+    }
+
+    private boolean isHalfOver(long now) {
+        return now - began >= options.time().toNanos() / 2 || options.requests() > 0 && details.size() >= options.requests() / 2;
+    }
+
+    /** Whether a request was made while another was open. The last ones do not count: they begin together, but none of them writes. */
+    boolean hasOverlapped() {
+        return hasOverlapped;
+    }
+
+    /** Whether an answer came later than its request. */
+    boolean hasTakenTime() {
+        return hasTakenTime;
     }
 
     Draws draws() {
@@ -144,6 +164,8 @@ public final class Load {
 
     Detail invoke(String process, Workload.Ask ask, String node, boolean last, long now) {
         recorder.invoke(process, ask.f(), ask.value(), now);
+        hasOverlapped |= !last && details.size() > succeeded + failed;
+        latestCall = last ? Long.MAX_VALUE : now;
         var detail = new Detail(node, last);
         details.add(detail);
         if (!last && details.size() == options.requests()) ended = now;
@@ -152,6 +174,7 @@ public final class Load {
 
     void complete(String process, Operation.Outcome outcome, Object output, long now) {
         recorder.ends(process, outcome, output, now);
+        hasTakenTime |= now > latestCall;
         if (outcome == Operation.Outcome.OK) succeeded++;
         else failed++;
     }

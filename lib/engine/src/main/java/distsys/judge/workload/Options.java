@@ -15,8 +15,8 @@ public final class Options extends Copyable<Options> {
     /** A rate without a pause: each client asks again as soon as it is answered. */
     public static final double AS_FAST_AS_ANSWERS_COME = Double.POSITIVE_INFINITY;
 
-    /** A sweep's mean delay: far below any timeout, but long enough for other requests to slip between a read and a write. */
-    private static final Duration SWEEP_LATENCY = Duration.ofMillis(1);
+    /** A simulated mean delay: far below any timeout, but enough for other requests to slip between a read and a write. */
+    private static final Duration SIMULATED_LATENCY = Duration.ofMillis(1);
 
     private String workload;
     private List<String> names = Plan.names(5);
@@ -145,18 +145,18 @@ public final class Options extends Copyable<Options> {
 
     /**
      * These options with a small random delay, unless a latency was given, even one of 0. Without a delay, each request finishes in
-     * virtual time before the next begins, so no seed would find a race.
+     * virtual time before the next begins, so no race would show.
      */
-    public Options forSweep() {
+    public Options simulated() {
         if (latencyGiven) return this;
         return with(copy -> {
-            copy.latency = SWEEP_LATENCY;
+            copy.latency = SIMULATED_LATENCY;
             copy.latencyDist = "exponential";
         });
     }
 
-    /** Whether the latency is the one that {@link #forSweep} chose. */
-    public boolean hasSweepLatency() {
+    /** Whether the latency is the one that {@link #simulated} chose. */
+    public boolean hasDefaultDelay() {
         return !latencyGiven && !latency.isZero();
     }
 

@@ -12,7 +12,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
@@ -20,7 +19,7 @@ import java.util.function.BiFunction;
 /**
  * A workload on {@code count} consecutive seeds, up to the lowest one that does not pass.
  *
- * @param run     of that seed; if all pass, of the lowest seed with a warning, or else of the first
+ * @param run     of that seed; if all pass, of the lowest seed that has tested all that was asked, or else of the first
  * @param repeats whether a second run of it had the same events and the same result
  */
 public record SeedSweep(long first, long count, Examination run, boolean repeats) {
@@ -41,8 +40,7 @@ public record SeedSweep(long first, long count, Examination run, boolean repeats
         var next = new AtomicLong();
         var failed = new ConcurrentSkipListMap<Long, Examination>();
         var notable = new AtomicReference<Examination>();
-        var overlapped = new AtomicBoolean();
-        var warningsFirst = Comparator.comparing((Examination run) -> run.warning().isEmpty()).thenComparing(run -> run.options().seed());
+        var passesFirst = Comparator.comparing((Examination run) -> run.verdict() != Verdict.PASS).thenComparing(run -> run.options().seed());
         try (var _ = Prints.leftOut()) {
             // Seeds are taken in order and a run that has begun is finished, so timing cannot hide a lower failure.
             onAllCores(() -> {
@@ -50,9 +48,8 @@ public record SeedSweep(long first, long count, Examination run, boolean repeats
                     long i = next.getAndIncrement();
                     if (i >= count) return;
                     Examination run = simulator.apply(options.withSeed(first + i), 0);
-                    notable.updateAndGet(best -> best == null || warningsFirst.compare(run, best) < 0 ? run : best);
-                    if (run.verdict() != Verdict.PASS) failed.put(i, run);
-                    if (run.caveat().isEmpty()) overlapped.set(true);
+                    notable.updateAndGet(best -> best == null || passesFirst.compare(run, best) < 0 ? run : best);
+                    if (!run.isSound()) failed.put(i, run);
                     finished.run();
                 }
             });
@@ -60,7 +57,7 @@ public record SeedSweep(long first, long count, Examination run, boolean repeats
             Examination again = simulator.apply(found.options(), LONG_TRACE);
             boolean repeats = again.account().trace().digest() == found.account().trace().digest()
                     && LockStep.isSameReason(again.why(), found.why());
-            if (overlapped.get()) again.dropCaveat();
+            if (!repeats) again.doubt("seed " + again.options().seed() + " did not repeat, so not everything was simulated");
             // Only the second run has a trace, but it must not hide a failure of the first.
             return new SeedSweep(first, count, failed.isEmpty() || again.verdict() == found.verdict() ? again : found, repeats);
         }
@@ -84,9 +81,9 @@ public record SeedSweep(long first, long count, Examination run, boolean repeats
         }
     }
 
-    /** Whether the chosen run did not pass or has a warning, so that the user will want to repeat it. */
+    /** Whether the chosen run did not pass, so that the user will want to repeat it. */
     public boolean needsALook() {
-        return run.verdict() != Verdict.PASS || !run.warning().isEmpty();
+        return run.verdict() != Verdict.PASS;
     }
 
     /** What the sweep found, and whether it can be repeated. */
@@ -94,10 +91,10 @@ public record SeedSweep(long first, long count, Examination run, boolean repeats
         long seed = run.options().seed();
         String range = first + " to " + (first + count - 1);
         String found = switch (run.verdict()) {
-            case PASS -> Plural.of(count, "seed") + " passed (" + range + ")"
-                    + (run.warning().isEmpty() ? "." : ", but a node stopped responding with seed " + seed + ".");
+            case PASS -> Plural.of(count, "seed") + " passed (" + range + ").";
             case FAIL -> "Seed " + seed + " is the first of seeds " + range + " that fails.";
-            case UNKNOWN -> "Seed " + seed + " is the first of seeds " + range + " without a verdict, so the sweep stopped there.";
+            case UNKNOWN -> run.isSound() ? "None of seeds " + range + " failed, but none tested all that was asked."
+                    : "Seed " + seed + " is the first of seeds " + range + " without a verdict, so the sweep stopped there.";
         };
         return found + " A second run of seed " + seed + (repeats ? " was identical."
                 : " was different, so it is not repeatable: the node depends on something outside the simulator, such as a file.");

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import distsys.Lab;
 import distsys.LoadResult;
 import distsys.LoadTest;
-import distsys.Printed;
 import distsys.judge.check.Verdict;
 import distsys.model.Node;
 import distsys.model.NodeId;
@@ -96,22 +95,22 @@ class RacesTest {
         return Lab.workload("unique-ids", node).nodes(3).rate(200).time(ms(300));
     }
 
-    @Test @DisplayName("a sweep finds a lost update, and says which calls repeat it")
+    @Test @DisplayName("a sweep and a single run both find a lost update, with default options")
     void sweepFindsALostUpdate() {
         LoadResult found = ids(Tickets::new).seeds(1, 3);
         assertTrue(found.why().contains("was given out twice"), found.why());
-        assertTrue(found.text().contains("To repeat it: .latency(ms(1), \"exponential\").seed(" + found.seed() + ").run()"), found.text());
-        assertEquals(found.digest(), ids(Tickets::new).latency(ms(1), "exponential").seed(found.seed()).run().digest());
+        assertTrue(found.text().contains("To repeat it: .seed(" + found.seed() + ").run()"), found.text());
+        assertEquals(found.digest(), ids(Tickets::new).seed(found.seed()).run().digest());
     }
 
     @Test @DisplayName("a sweep keeps a latency of 0 that it is given, and then gives the same runs as single runs")
     void givenLatency() {
         LoadResult swept = ids(Tickets::new).latency(ms(0)).seeds(1, 3);
-        assertTrue(swept.isValid() && swept.text().contains("No two requests overlapped"), swept.text());
-        assertEquals(ids(Tickets::new).run().digest(), swept.digest());
+        assertTrue(!swept.isValid() && swept.text().contains("no two requests overlapped"), swept.text());
+        assertEquals(ids(Tickets::new).latency(ms(0)).run().digest(), swept.digest());
     }
 
-    @Test @DisplayName("the empty history of a run that failed at once comes with the reason")
+    @Test @DisplayName("the empty history of a run that failed at once passes no check")
     void emptyHistory() {
         class Unready extends Node<Msg> {
             @Override protected void start() {
@@ -120,8 +119,7 @@ class RacesTest {
 
             @Override protected void receive(NodeId from, Msg msg) {}
         }
-        String warning = Printed.by(ids(Unready::new).run()::history);
-        assertTrue(warning.contains("proves nothing") && warning.contains("not today"), warning);
+        assertFalse(Lab.check(ids(Unready::new).run().history(), Lab.linearizable(Lab.register())).passes());
     }
 
     @Test @DisplayName("a sweep without a verdict gets no cross")
@@ -146,36 +144,47 @@ class RacesTest {
         assertTrue(text.contains("?      requests") && !text.contains("✗"), text);
     }
 
-    @Test @DisplayName("a run in which no requests overlap passes, but says so and what to change")
+    @Test @DisplayName("a run in which no requests overlap has no verdict, and says what to change")
     void caveat() {
-        LoadResult instant = ids(Tickets::new).run();
-        assertTrue(instant.isValid() && instant.text().contains("Messages took no time; try latency(ms(1))."), instant.text());
+        LoadResult instant = ids(Tickets::new).latency(ms(0)).run();
+        assertTrue(instant.verdict().equals("unknown") && instant.text().contains("Messages took no time; try latency(ms(1))."), instant.text());
         Options delayed = IDS.withLatency(ms(1), "constant");
         assertTrue(caveat(delayed.withConcurrency(1), Tickets::new).endsWith("try a higher --concurrency."));
-        assertTrue(caveat(delayed.withRate(2).withTime(seconds(3)), Tickets::new).endsWith("Try a higher --rate."));
+        assertTrue(caveat(delayed.withRate(2).withTime(seconds(3)).withRequests(2), Tickets::new).endsWith("Try a higher --rate."));
         assertEquals("", caveat(delayed, LockedTickets::new));
         assertEquals("", caveat(IDS, WrongNodes.IdsThatForget::new), "it sends nothing to nodes or services");
+    }
+
+    @Test @DisplayName("at a rate so low that no requests overlap, the later ones come in pairs and show the race")
+    void pairs() {
+        for (int seed = 1; seed <= 10; seed++) {
+            Options slow = IDS.withLatency(ms(1), "constant").withRate(2).withTime(seconds(10)).withSeed(seed);
+            assertEquals(Verdict.FAIL, InTheSimulator.run(slow, Tickets::new).verdict());
+            assertEquals(Verdict.PASS, InTheSimulator.run(slow, LockedTickets::new).verdict());
+        }
     }
 
     @Test @DisplayName("the final reads, which begin together, do not count as an overlap")
     void finalReads() {
         Options broadcast = Options.of("broadcast").withNodes(2).withTime(seconds(2));
-        assertTrue(caveat(broadcast, WrongNodes.TellsOnce::new).endsWith("try --latency 1."));
-        assertEquals("", caveat(broadcast.forSweep(), WrongNodes.TellsOnce::new), "it responds before it sends");
+        assertTrue(caveat(broadcast.withLatency(ms(0), "constant"), WrongNodes.TellsOnce::new).endsWith("try --latency 1."));
+        assertEquals("", caveat(broadcast, WrongNodes.TellsOnce::new), "it responds before it sends");
     }
 
     private static String caveat(Options options, Supplier<Node<?>> node) {
         Examination run = InTheSimulator.run(options, node);
-        assertEquals(Verdict.PASS, run.verdict(), run.why());
-        return run.caveat();
+        assertTrue(run.isSound(), run.why());
+        return run.verdict() == Verdict.PASS ? "" : run.why();
     }
 
     @Test @DisplayName("a sweep does not say that no requests overlapped if they did on some seed")
     void overlapOnAnotherSeed() {
-        Options busy = IDS.forSweep(), calm = busy.withConcurrency(1);
+        Options busy = IDS.simulated(), calm = busy.withConcurrency(1);
         SeedSweep sweep = SeedSweep.of(busy, 2, (o, _) -> InTheSimulator.run(o.seed() == 1 ? calm : o, LockedTickets::new), () -> { });
-        assertEquals(1, sweep.run().options().seed());
-        assertEquals("", sweep.run().caveat());
+        assertEquals(2, sweep.run().options().seed());
+        assertEquals(Verdict.PASS, sweep.run().verdict());
+        SeedSweep never = SeedSweep.of(calm, 2, (o, _) -> InTheSimulator.run(o, LockedTickets::new), () -> { });
+        assertEquals(Verdict.UNKNOWN, never.run().verdict());
     }
 
     @Test @DisplayName("a spin lock passes a sweep, and has no verdict where messages take no time")
@@ -185,7 +194,7 @@ class RacesTest {
         Examination stalled = InTheSimulator.run(IDS, Msg.class, 2_000, false, LockedTickets::new, outcome -> outcome);
         assertEquals(Verdict.UNKNOWN, stalled.verdict());
         assertTrue(stalled.why().contains("within one instant") && stalled.why().endsWith("try --latency 1"), stalled.why());
-        Examination endless = InTheSimulator.run(IDS.forSweep(), Msg.class, 200, false, LockedTickets::new, outcome -> outcome);
+        Examination endless = InTheSimulator.run(IDS.simulated(), Msg.class, 200, false, LockedTickets::new, outcome -> outcome);
         assertEquals(Verdict.FAIL, endless.verdict());
         assertFalse(endless.why().contains("instant"), endless.why());
     }
@@ -251,7 +260,7 @@ class RacesTest {
 
     @Test @Tag("slow") @DisplayName("so has a program that retries immediately, whereas one that sends too much in one step is not valid")
     void programs() {
-        Options echo = Options.of("echo").withNodes(1).withRequests(1);
+        Options echo = Options.of("echo").withNodes(1).withRequests(1).withLatency(ms(0), "constant");
         Examination retries = program(echo, "if kind in ('echo', 'error'): kind = send(me, 'lin-kv', type='read', key=0)");
         assertEquals(Verdict.UNKNOWN, retries.verdict());
         assertTrue(retries.why().startsWith("n0 floods the network within one instant"), retries.why());
