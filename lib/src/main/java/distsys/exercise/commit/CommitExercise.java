@@ -50,6 +50,7 @@ import org.junit.jupiter.api.Order;
                 + "coordinator knew more; then waiting is the only right answer.",
         visible = @Runs(seeds = 40, length = 10, nodes = {2, 3}), submission = @Runs(seeds = 300, length = 10, nodes = {2, 3, 4}))
 @Stage(id = "no-faults", title = "No faults", in = CommitStages.class, seeds = 4,
+        finishes = "veto",
         checks = {"allCommit", "allAbort", "repeatedVotes", "works", "lateCopies"},
         task = "Write `begin`, `prepare`, `vote` and `decision`. The coordinator asks for votes, decides, and tells the participants. "
                 + "All nodes, including the coordinator, commit if every participant votes yes, and otherwise abort. Messages may arrive "

@@ -51,6 +51,7 @@ import org.junit.jupiter.api.Order;
             @Rule(value = "null is an echo too", mutant = "NullIsNone"),
             @Rule(value = "Only messages are returned", mutant = "LogsOnStdout")})
 @Stage(id = "errors", title = "Bad requests", in = ProtocolStages.class, seeds = 8, checks = "rejects",
+        finishes = {"initOnce", "messagesOnly", "malformed"},
         task = "Ignore a line that is not an envelope or has no `msg_id`. An unknown type gets error 10. A "
                 + "missing type, a missing `echo` key or a second `init` gets error 12, and changes nothing.",
         calls = {"Envelope.read(line): null if the line is not an envelope",

@@ -54,6 +54,7 @@ import org.junit.jupiter.api.Order;
         calls = "letter.isSealedWith(secret): whether the office wrote it",
         rules = {@Rule(value = "A forged letter does not count", mutant = "BelievesAll")})
 @Stage(id = "silence", title = "Silence", in = TillStages.class, seeds = 2, checks = {"retried", "notFooled"},
+        finishes = "onceAndRight",
         shows = "The gate n2 disappears, and the till finds n3",
         task = "Messages may be lost, duplicated or late, and the gate may be replaced. Write the case `Alarm`. Keep "
                 + "trying until each sale is booked under its own number. Then stay silent, even if late replies arrive.",

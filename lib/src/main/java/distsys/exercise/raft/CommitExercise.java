@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Order;
                 + "A follower knows that its log is right only as far as the message has shown.",
         visible = @Runs(seeds = 20, length = 4, nodes = {3, 4, 5}), submission = @Runs(seeds = 200, length = 8, nodes = {3, 5, 4}))
 @Stage(id = "count", title = "Count copies", in = CommitStages.class, seeds = 1, checks = {"count"},
+        finishes = "majority",
         task = "In `leader`, return the highest index that a majority of all servers has stored, counting the leader. The commit index "
                 + "never decreases. For now, the leader created every entry in its log.",
         calls = {"now.lastIndex(): the length of the leader's log", "now.commitIndex(): the commit index so far",

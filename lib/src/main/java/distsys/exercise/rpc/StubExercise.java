@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Order;
                 + "single number per client is enough to recognize late copies.",
         visible = @Runs(seeds = 150, length = 8, nodes = 1), submission = @Runs(seeds = 1_000, length = 20, nodes = 1))
 @Stage(id = "filter", title = "Filter duplicates", in = StubStages.class, seeds = 1, checks = "retries",
+        finishes = "once",
         rules = {
                 @Rule(value = "The work is done once for each request", mutant = "NoTable"),
                 @Rule(value = "A client and a number together identify a request", mutant = "NumberOnly"),

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Order;
                 + "would be two vectors, with a number for each of these servers.",
         visible = @Runs(seeds = 40, length = 20, nodes = 1), submission = @Runs(seeds = 400, length = 40, nodes = 1))
 @Stage(id = "writes", title = "Read my writes", checks = "scorekeeper", seeds = 1, shows = "Each write rules out more servers",
+        finishes = "writes",
         task = "Write `wrote`, and `need` for `READ_MY_WRITES`, `CONSISTENT_PREFIX` and `EVENTUAL`. Require no more than each needs.",
         calls = {"new Need(version, ms(0)): requires all writes up to that version", "Need.NOTHING: allows any server"},
         rules = {

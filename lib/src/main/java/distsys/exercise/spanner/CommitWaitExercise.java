@@ -58,6 +58,7 @@ import org.junit.jupiter.api.Order;
             @Rule(value = "Every transaction gets a reply", mutant = "Sleeps"),
             @Rule(value = "Several transactions may be waiting", mutant = "KeepsOneTransaction")})
 @Stage(id = "several-groups", title = "Several groups", in = CommitWaitStages.class, seeds = 8,
+        finishes = "inOrder",
         checks = {"sharedCommits", "sharedOrder", "manyGroups"},
         task = "Write `prepare`, which returns a participant's prepare timestamp (its promise), and `committed`, which applies the "
                 + "outcome without waiting. The coordinator's timestamp must respect every promise in `prepared`, and be the same in "

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Order;
                 + "so a node that runs has the last word, and one that has crashed has none.",
         visible = @Runs(seeds = 20, length = 4, nodes = {3, 5}), submission = @Runs(seeds = 200, length = 8, nodes = {3, 5, 4}))
 @Stage(id = "suspect", title = "Suspect", in = BeliefStages.class, seeds = 1, checks = {"crash"},
+        finishes = "badNews",
         task = "In `accuse`, return a suspicion by `me`, with the incarnation number of `known`. In `overrides`, accept `heard` only if "
                 + "its status is strictly worse than that of `known`.",
         calls = {"new Belief(Status.SUSPECT, incarnation, by): a belief; by is the node that makes the claim",

@@ -13,6 +13,7 @@ import distsys.judge.submissions.Reference;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -69,6 +70,29 @@ class StagesTest {
     @Tag("slow")
     @TestFactory Stream<DynamicTest> eachSolutionPassesItsStageAndFailsTheNext() {
         return staged().map(exercise -> dynamicTest(exercise.id(), () -> checkSolutions(exercise)));
+    }
+
+    /** A later stage may break what an earlier one had finished, but never by a method that is not written yet. */
+    @Tag("slow")
+    @TestFactory Stream<DynamicTest> eachSolutionEarnsWhatItsStageFinishes() {
+        return staged().filter(e -> Depth.isFull() || Stages.of(e).stream().anyMatch(stage -> stage.finishes().length > 0))
+                .map(exercise -> dynamicTest(exercise.id(), () -> checkPoints(exercise)));
+    }
+
+    private static void checkPoints(Exercise exercise) throws IOException {
+        var earned = new HashSet<String>();
+        for (Stage stage : Stages.of(exercise)) {
+            Stream.of(stage.finishes()).forEach(key -> Grader.method(exercise, key));       // refuses a typo
+            Path file = workedSolution(exercise.id(), stage.id());
+            if (!Files.exists(file)) continue;
+            Scope scope = Depth.isFull() ? exercise.submission() : exercise.visible();
+            for (Finding found : Grader.grade(exercise, compiled(exercise.id(), file), scope).findings()) {
+                boolean isDue = Stages.finishedBy(stage).anyMatch(found.key()::equals)
+                        || earned.contains(found.key()) && found.detail().contains("not written yet");
+                assertTrue(!isDue || found.verdict() == Verdict.PASS, stage.id() + ", " + found.key() + ": " + found.detail());
+                if (found.verdict() == Verdict.PASS) earned.add(found.key());
+            }
+        }
     }
 
     /** A model that had seen only the lesson's core and the stages' tasks wrote these, so a check that asks for more fails here. */

@@ -97,7 +97,17 @@ final class Sitting {
 
     private Judgement judge(Method property, PropertyTurns turns) {
         var trials = new Trials<>(exercise, property, subject, scope, shared, prints, only).taking(turns);
-        return new Judgement(property, resultOf(property, trials), trials);
+        var judgement = new Judgement(property, resultOf(property, trials), trials);
+        boolean isHeldUp = judgement.result() instanceof NoAnswer(LearnersFault fault) && Unwritten.is(fault);
+        return isHeldUp && !scope.isOfStage() && only == null && Stages.finishesEarly(exercise, property.getName())
+                ? despiteUnwritten(judgement) : judgement;
+    }
+
+    /** Its pass if the unwritten methods do nothing; otherwise what the learner must do next is still to write them. */
+    private Judgement despiteUnwritten(Judgement heldUp) {
+        Method property = heldUp.property();
+        var trials = new Trials<>(exercise, property, subject, scope, new HashMap<>(), prints, null).excusingUnwritten();
+        return resultOf(property, trials) instanceof Passed passed ? new Judgement(property, passed, trials) : heldUp;
     }
 
     private Result resultOf(Method property, Trials<?> trials) {

@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 
 /**
  * One step toward an exercise's answer, with a short task and a quick check. An exercise's class has two to five of these, in order, or
- * none. Stages carry no points, and the last one passes only if the whole visible check does, or else its
+ * none. Stages carry no points of their own (see {@link #finishes}), and the last one passes only if the whole visible check does, or else its
  * {@linkplain Exercise#decisiveProperty decisive property}.
  *
  * <p><b>The order of the checks matters.</b> The first that fails is the verdict. If all pass, the
@@ -49,6 +49,13 @@ public @interface Stage {
      * {@link Search} are left to the visible check.
      */
     String[] checks();
+
+    /**
+     * The properties with points that this stage completes, besides those in {@link #checks}. For
+     * all of these, a later stage's method that is not written yet counts as doing nothing. So name
+     * none that such a method could pass by doing nothing.
+     */
+    String[] finishes() default {};
 
     /**
      * What the task asks for. Each rule's wrong answer must pass the earlier stages and fail this

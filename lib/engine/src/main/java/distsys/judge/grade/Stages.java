@@ -28,6 +28,17 @@ final class Stages {
         return index;
     }
 
+    /** The checks and properties that hold once this stage is done. */
+    static Stream<String> finishedBy(Stage stage) {
+        return Stream.concat(Stream.of(stage.checks()), Stream.of(stage.finishes()));
+    }
+
+    /** Whether a stage before the last finishes this property. */
+    static boolean finishesEarly(Exercise exercise, String property) {
+        List<Stage> stages = of(exercise);
+        return stages.subList(0, stages.size() - 1).stream().flatMap(Stages::finishedBy).anyMatch(property::equals);
+    }
+
     /** The classes with the exercise's properties, and then those with its stages' own checks. */
     static List<Class<?>> holders(Exercise exercise) {
         return Stream.concat(exercise.properties().stream(), of(exercise).stream().flatMap(s -> Stream.of(s.in()))).distinct().toList();

@@ -49,7 +49,7 @@ public final class Trial<T> {
     private final int size, length;
     private final boolean shown;
     private final Set<String> seen = new HashSet<>();
-    private boolean acted, tested, showsLast;
+    private boolean acted, tested, showsLast, excusesUnwritten;
     private long digest, events;
     /** Null unless a learner is touching this run. */
     private Tap tap;
@@ -80,12 +80,18 @@ public final class Trial<T> {
         return this;
     }
 
+    /** See {@link Unwritten}. */
+    Trial<T> excusing(boolean unwritten) {
+        excusesUnwritten = unwritten;
+        return this;
+    }
+
     /** The same trial again, with one more hardship in each simulation; null if there is nothing to aim one at. */
     Trial<T> harder(Set<Hardship> allowed, int round) {
         Keyed draws = Keyed.stream(seed, HARDSHIPS, round);
         List<Plan> harder = simulations.stream().map(run -> Adversary.against(run, allowed, draws)).toList();
         if (harder.equals(simulations.stream().map(Simulated::plan).toList())) return null;
-        var again = new Trial<>(subject, new HashMap<>(), new HashMap<>(), seed, size, length, shown).through(tap);
+        var again = new Trial<>(subject, new HashMap<>(), new HashMap<>(), seed, size, length, shown).through(tap).excusing(excusesUnwritten);
         again.plans = harder;
         return again;
     }
@@ -101,7 +107,7 @@ public final class Trial<T> {
     }
 
     private Trial<T> within(FaultSource faults, boolean isShown) {
-        var one = new Trial<>(subject, new HashMap<>(), new HashMap<>(), faults.seed(), size, length, isShown);
+        var one = new Trial<>(subject, new HashMap<>(), new HashMap<>(), faults.seed(), size, length, isShown).excusing(excusesUnwritten);
         one.searched = new SearchedRun(faults);
         return one;
     }
@@ -143,7 +149,8 @@ public final class Trial<T> {
      * an answer that depends on that order. This covers cells and submissions, but neither mutants nor the order of identity hashes.
      */
     public T make(Object... arguments) {
-        return subject.make(arguments);
+        T made = subject.make(arguments);
+        return excusesUnwritten ? Unwritten.doingNothing(made) : made;
     }
 
     /** Makes the learner's node, for the simulator, with these arguments to its constructor. */
@@ -273,6 +280,7 @@ public final class Trial<T> {
                 : Steering.simulation(members, changed, ids, factories, nemesis);
         var controls = new Controls(simulation);
         controls.findTypesBy(subject::typeOf);
+        if (excusesUnwritten) controls.excuse(Unwritten::is);
         if (isSearched) searched.attach(controls); else controls.deferText();
         if (tap != null) tap.during(simulation);
         Outcome<N> outcome = simulation.run();

@@ -54,7 +54,7 @@ public final class Trials<T> {
     private String idle = "";
     private String note = "";
     private String untested = "";
-    private boolean acted, tested;
+    private boolean acted, tested, excusesUnwritten;
     /** Null unless a learner is touching or debugging the only run. */
     private Tap tap;
     private PropertyTurns turns = PropertyTurns.alone();
@@ -86,6 +86,12 @@ public final class Trials<T> {
 
     Trials<T> taking(PropertyTurns together) {
         turns = together;
+        return this;
+    }
+
+    /** See {@link Unwritten}. */
+    Trials<T> excusingUnwritten() {
+        excusesUnwritten = true;
         return this;
     }
 
@@ -298,7 +304,7 @@ public final class Trials<T> {
     }
 
     private Error attempt(Consumer<Trial<T>> property, Map<String, Integer> coverage, Told run, boolean shown) {
-        var trial = new Trial<>(subject, shared, coverage, run.seed(), run.size(), run.length(), shown).through(tap);
+        var trial = new Trial<>(subject, shared, coverage, run.seed(), run.size(), run.length(), shown).through(tap).excusing(excusesUnwritten);
         Error error = attempt(property, trial);
         failedInFaultSearch = trial.hasFailedInSearch();
         int rounds = despite.isEmpty() || property == once ? 0 : Math.floorMod(Keyed.mix(run.seed()), ROUNDS + 1);
