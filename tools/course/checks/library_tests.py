@@ -47,7 +47,7 @@ class JavaTest:
     @property
     def writes_files(self) -> bool:
         """Whether --rewrite means something to it."""
-        return self.simple.endswith("GradersTest") or self.simple in ("ScenariosTest", "PublicApiTest")
+        return self.simple.endswith("GradersTest") or self.simple == "ScenariosTest"
 
 
 @cache

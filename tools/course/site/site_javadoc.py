@@ -5,33 +5,24 @@ from functools import cache
 from pathlib import Path
 
 from ..base.failure import Failure
-from ..base.paths import LIBRARY, MODULES, ROOT, STATE
+from ..base.paths import ROOT, STATE
 from ..base.process import must
 from ..base.steps import Step, digest
 from ..install import jdk, kernel, library
+from . import public_api
 
 BUILT = STATE / "javadoc"
 PLACE = Path("api")  # in the site
 FRAGMENT = "javadoc"  # a link to a source file that ends in #javadoc leads to the file's Javadoc
-PROMISED = LIBRARY / "src" / "test" / "api"  # a file per package; its unindented lines are types
-FOLDERS = [module / "src" / "main" / "java" for module in MODULES]
 WAY_BACK = '<p style="margin:8px"><a href="{@docRoot}/../docs/index.html">&larr; The manual</a></p>'
 GROUPS = {"What cells and tests call": "*", "The course's protocols": "distsys.algo.*"}
 
 
 @cache
 def sources() -> dict[Path, Path]:
-    """The files of the promised types and their packages, each with its page."""
-    found = {}
-    for listed in sorted(PROMISED.glob("*.txt")):
-        package = Path(*listed.stem.split("."))
-        lines = listed.read_text(encoding="utf-8").splitlines()
-        types = {line.split(".")[0] for line in lines if line[:1].isalpha()}
-        for name in sorted({*types, "package-info"}):
-            files = (folder / package / f"{name}.java" for folder in FOLDERS)
-            if file := next(filter(Path.is_file, files), None):
-                found[file] = package / f"{name.replace('package-info', 'package-summary')}.html"
-    return found
+    """The files of the public types and their packages, each with its page."""
+    return {file: place.with_name(f"{place.stem.replace('package-info', 'package-summary')}.html")
+            for file, place in public_api.files().items()}
 
 
 def page_of(file: Path, start: Path) -> Path:
@@ -51,8 +42,8 @@ def write() -> None:
     must([jdk.find().java.with_name("javadoc"), f"-J{jdk.SHORT_LIVED}", "-J-Duser.language=en",
           "-d", BUILT, "-quiet", "-Xdoclint:none", "-notimestamp", "-nohelp", "-notree",
           "--no-fonts", "-encoding", "UTF-8", "-windowtitle", title, "-doctitle", title, *groups,
-          "-top", WAY_BACK, "-sourcepath", ":".join(map(str, FOLDERS)), "-classpath", jars,
-          *sources()],
+          "-top", WAY_BACK, "-sourcepath", ":".join(map(str, public_api.FOLDERS)),
+          "-classpath", jars, *sources()],
          "site-javadoc", "site: the Javadoc could not be written", telling=("error",))
 
 

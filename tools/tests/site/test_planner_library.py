@@ -1,11 +1,15 @@
-"""What web/shared/library.js assumes about the library is true of its public API, which PublicApiTest keeps complete."""
+"""What web/shared/library.js assumes about the library is true of its public API, as compiled."""
 
 import re
+import subprocess
 import unittest
-from collections.abc import Iterator
+import zipfile
 from functools import cache
+from typing import NamedTuple
 
-from course.base.paths import LIBRARY, WEB
+from course.base.paths import WEB
+from course.install import jdk, library
+from course.site import public_api
 
 # The methods that neither change their object nor hand out a part of it that can be changed. No signature shows that, so read the code.
 READ_ONLY = {
@@ -42,7 +46,17 @@ READ_ONLY = {
 # The methods and constructors that take an array, and leave it as it is. Only the kernel calls Requests.complete.
 KEEP_THEIR_ARRAYS = {"Chart": "band bars formula histogram line paper paperPoints points steps tally", "Outcome.Series": "new",
                      "HandlerTable": "satisfies", "Requests": "complete", "Topologies": "add"}
-METHOD = re.compile(r"  (?!requires |matches )(?:(?P<result>.+) )?(?P<name>\w+)\((?P<parameters>.*)\)")
+# javap's lines, once the packages are left out. A constructor has no result.
+TYPE = re.compile(r"public (?:\w+ )*?(?:class|interface) (?P<name>[\w.]+)(?P<supertypes>.*) \{")
+METHOD = re.compile(r"  (?:(?:public|protected|static|final|abstract|default|synchronized) )+(?:<.*?> )?"
+                    r"(?:(?P<result>[^(]+) )?(?P<name>[\w.]+)\((?P<parameters>.*)\).*;")
+
+
+class Method(NamedTuple):
+    owner: str
+    name: str
+    result: str
+    parameters: str
 
 
 @cache
@@ -56,23 +70,34 @@ def is_shared(type_name: str) -> bool:
     return listed("VALUE", type_name) or listed("RESULT", type_name)
 
 
-def api() -> Iterator[tuple[str, str]]:
-    """Each line about a type, with the type's name."""
-    for file in sorted((LIBRARY / "src" / "test" / "api").glob("*.txt")):
-        for block in re.split(r"\n(?=\S)", file.read_text(encoding="utf-8")):
-            owner, *lines = block.splitlines()
-            yield from ((owner, line) for line in lines)
+@cache
+def api() -> list[tuple[re.Match[str], list[str]]]:
+    """The header of each public type, with its public and protected members."""
+    tops = {place.with_suffix("").as_posix() for place in public_api.files().values()}
+    jars, classes = (library.JAR, library.WILD_JAR), []
+    for jar in jars:
+        with zipfile.ZipFile(jar) as archive:
+            names = (name.removesuffix(".class") for name in archive.namelist() if name.endswith(".class"))
+            classes += [name for name in names if name.partition("$")[0] in tops]
+    printed = subprocess.run([jdk.find().java.with_name("javap"), f"-J{jdk.SHORT_LIVED}", "-protected", "-cp", ":".join(map(str, jars)),
+                              *classes], capture_output=True, text=True, check=True).stdout
+    blocks = re.sub(r"\b(?:[a-z]\w*\.)+(?=[A-Z])", "", printed).replace("$", ".").split("\n}\n")
+    return [(header, block.splitlines()) for block in blocks if (header := TYPE.search(block))]
 
 
-def methods() -> list[tuple[str, re.Match[str]]]:
-    return [(owner, found) for owner, line in api() if (found := METHOD.match(line))]
+def methods() -> list[Method]:
+    """Without those that every object has, and those that start a program."""
+    return [Method(header["name"], found["name"] if found["result"] else "new", found["result"] or "", found["parameters"])
+            for header, lines in api() for line in lines
+            if (found := METHOD.fullmatch(line)) and found["name"] not in ("equals", "hashCode", "toString", "main")]
 
 
 class Library(unittest.TestCase):
     def test_every_method_of_a_shared_type_is_known_to_change_it_or_not(self):
-        owners = {owner for owner, _ in api() if is_shared(owner)}
-        owners |= {found[1] for owner, line in api() if is_shared(owner) and (found := re.match(r"  extends [a-z.]*(\w+)", line))}
-        present = {(owner, method["name"]) for owner, method in methods() if owner in owners}
+        shared = [header for header, _ in api() if is_shared(header["name"])]
+        owners = {header["name"] for header in shared}
+        owners |= {name for header in shared for name in re.findall(r"\w+", re.sub(r"<.*?>+", "", header["supertypes"]))}
+        present = {(method.owner, method.name) for method in methods() if method.owner in owners}
         changing = {(owner, name) for owner, name in present if listed("RESULT", owner) and listed("CHANGES_RESULT", name)}
         read_only = {(owner, name) for owner, names in READ_ONLY.items() for name in names.split()}
         self.assertEqual(present - changing, read_only,
@@ -80,17 +105,17 @@ class Library(unittest.TestCase):
                          "web/shared/library.js, and move its type to RESULT; otherwise add it to READ_ONLY here")
 
     def test_a_chain_of_calls_gives_no_more_than_the_planner_thinks(self):
-        for owner, method in methods():
-            result = re.sub(r"^(static )?(<.*?> )?|<.*", "", method["result"] or "")
-            if is_shared(owner) and listed("MAKES_RESULT", method["name"]):
-                self.assertTrue(is_shared(result), f"{owner}: {method[0]}")
+        for method in (method for method in methods() if is_shared(method.owner)):
+            result = method.result.partition("<")[0]
+            if listed("MAKES_RESULT", method.name):
+                self.assertTrue(is_shared(result), method)
             # The list of a run's faults is immutable.
-            elif is_shared(owner) and listed("KEEPS_KIND", method["name"]) and (owner, method["name"]) != ("Run", "faults"):
-                self.assertIn(result, (owner, "long"), f"{owner}: {method[0]}")
+            elif listed("KEEPS_KIND", method.name) and (method.owner, method.name) != ("Run", "faults"):
+                self.assertIn(result, (method.owner, "long"), method)
 
     def test_every_method_that_takes_an_array_is_known_to_write_to_it_or_not(self):
-        takers = {(owner, method["name"]) for owner, method in methods()
-                  if re.search(r"\b(boolean|int|long|double|String|Object|[A-Z])\[]", method["parameters"])}
+        takers = {(method.owner, method.name) for method in methods()
+                  if re.search(r"\b(boolean|int|long|double|String|Object|[A-Z])\[]", method.parameters)}
         self.assertEqual({(owner, name) for owner, name in takers if not listed("WRITES_ARRAY", name)},
                          {(owner, name) for owner, names in KEEP_THEIR_ARRAYS.items() for name in names.split()},
                          "if a new method writes to its array, add it to WRITES_ARRAY in web/shared/library.js; "
