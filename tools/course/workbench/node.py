@@ -15,7 +15,7 @@ from pathlib import Path
 
 from ..base import locales
 from ..base.cli_parser import Parser
-from ..base.failure import NO, Failure
+from ..base.failure import NO, WRONG_USE, Failure
 from ..base.paths import COMMAND, SCRATCH, TOOLS
 from ..base.process import without_java_options
 from ..base.say import progress, result
@@ -60,6 +60,8 @@ def parser() -> argparse.ArgumentParser:
 
 def main(arguments: list[str]) -> int:
     options = parser().parse_args(arguments)
+    if options.output and Path(options.output).suffix.lower() not in ("", ".sh"):
+        raise Failure(f"node: the program is a shell script, so {options.output} must end in .sh or have no extension.", WRONG_USE)
     node = build(options.source, options.class_name)
     program = node.program
     if options.output:

@@ -1,4 +1,4 @@
-"""The start-up cache of a compiled node."""
+"""The program and the start-up cache of a compiled node."""
 
 import os
 import select
@@ -8,7 +8,15 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
+from course.base.failure import Failure
 from course.workbench import node
+
+
+class Output(unittest.TestCase):
+    def test_the_script_is_not_given_the_name_of_another_kind_of_file(self) -> None:
+        for name in ("echo.jar", "Echo.java", "echo.EXE"):
+            with self.subTest(name), self.assertRaisesRegex(Failure, "must end in .sh or have no extension"):
+                node.main(["Echo.java", "-o", name])
 
 
 class Training(unittest.TestCase):

@@ -99,6 +99,12 @@ class GameLevelTest {
         refuses("choose from adopt", Levels.named("unsaved-vote").code("adapt")::html);
     }
 
+    @Test void aLevelIsSavedOnlyAsAPage(@TempDir Path folder) {
+        Path file = folder.resolve("level.png");
+        refuses("only as .html", () -> level(BANKS).save(file.toString()));
+        assertFalse(Files.exists(file));
+    }
+
     @Test void aSavedPageKeepsTextAsText(@TempDir Path folder) throws IOException {
         Path file = folder.resolve("level.html");
         level(BANKS).named("x", "<b>now</b>").story("<b>now</b>").save(file.toString());

@@ -210,9 +210,13 @@ public final class GameLevel<N extends Node<?>> extends Copyable<GameLevel<N>> i
         return Cluster.<N>of(program.ids(), program.factories()).replay(game().trace(moves));
     }
 
-    /** Writes a page that needs neither Java nor a network, and says so. */
+    /**
+     * Writes a page that needs neither Java nor a network, and says so.
+     *
+     * @throws IllegalArgumentException unless the name ends in {@code .html} or {@code .htm}
+     */
     public String save(String file) {
-        return file + ", " + TraceFile.kilobytes(file, Board.page(json())) + " KB: open it with a browser.";
+        return file + ", " + TraceFile.writePage(file, () -> Board.page(json())) + " KB: open it with a browser.";
     }
 
     @Override public String text() {

@@ -161,7 +161,7 @@ public final class Lab {
         return Showpiece.of(name, finding);
     }
 
-    /** Writes the page to a file that needs nothing else, {@code publish(page, "ada.html")}, and shows what is on it. */
+    /** Writes the page to an HTML file that needs nothing else, {@code publish(page, "ada.html")}, and shows what is on it. */
     public static Shown publish(Showpiece page, String file) {
         return TraceFile.publish(page, file);
     }
@@ -252,7 +252,7 @@ public final class Lab {
         return new Sketch(title, tiers);
     }
 
-    /** A run that {@link Run#save} wrote to a file, in whatever form. Example: {@code load("run.txt")} */
+    /** A run that {@link Run#save} wrote to a file, in any form but a picture. Example: {@code load("run.txt")} */
     public static Trace load(String file) {
         return TraceFile.read(file);
     }

@@ -561,8 +561,11 @@ public final class Run<N extends Node<?>> implements Shown {
     }
 
     /**
-     * Writes the run to a file that can be sent to others: a page to look at ({@code .html}), a log for ShiViz ({@code .log}), JSON
-     * ({@code .json}), or else the text form. {@link Lab#load} reads each of them. Example: {@code run.save("run.html")}
+     * Writes the run to a file, in the format that its extension names. That is a page to look at ({@code .html}), the text form
+     * ({@code .txt}, or no extension), JSON ({@code .json}) or a log for ShiViz ({@code .log}), all of which {@link Lab#load} reads; or
+     * the space-time diagram ({@code .png}, {@code .svg}). Example: {@code run.save("run.html")}
+     *
+     * @throws IllegalArgumentException for any other extension; the file is then left as it was
      */
     public Shown save(String file) {
         return TraceFile.write(file, spaceTime());

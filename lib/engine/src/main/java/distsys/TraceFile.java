@@ -17,10 +17,15 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
+import java.util.function.Supplier;
 
-/** Traces and pages in files. A file is written whole or not at all, and what was there before stays if it cannot be. */
+/**
+ * Traces, pictures and pages in files. A file holds what its extension says. It is written whole or not at all, and what was there before
+ * stays if it cannot be.
+ */
 final class TraceFile {
 
     /** A string in a class file holds 65,535 bytes at most (JVMS 4.4.7); escapes are some of them. */
@@ -33,34 +38,67 @@ final class TraceFile {
         }
     }
 
+    private interface Content {
+        void writeTo(Path file) throws IOException;
+    }
+
     private TraceFile() {}
 
+    /** A name without an extension claims nothing, and gets the text form. */
     static Shown write(String name, SpaceTime picture) {
         Trace trace = picture.trace();
-        String text = switch (ending(name)) {
-            case "html", "htm" -> picture.page();
-            case "json" -> TraceJson.write(trace);
-            case "log", "shiviz" -> TraceShiViz.write(trace);
-            default -> trace.toText();
-        };
+        String text;
+        switch (extension(name)) {
+            case "png", "svg" -> {
+                return draw(name, picture);
+            }
+            case "html", "htm" -> text = picture.page();
+            case "json" -> text = TraceJson.write(trace);
+            case "log", "shiviz" -> text = TraceShiViz.write(trace);
+            case "txt", "" -> text = trace.toText();
+            default -> throw refusal(name, "a run can be saved as .html, .png, .svg, .txt, .json or .log");
+        }
         String of = trace.isCutOff() ? String.format(Locale.ROOT, " of %,d", trace.total()) : "";
         String said = String.format(Locale.ROOT, "%s: %,d%s events, %,d KB", name, trace.events().size(), of, kilobytes(name, text));
         return new Words(said);
     }
 
-    /** Writes text to a file; gives how many kilobytes it is. */
-    static long kilobytes(String name, String text) {
+    private static Shown draw(String name, SpaceTime picture) {
+        if (picture.isBlank()) throw refusal(name, "a node failed as it started, so there is nothing to draw; save the run as .txt");
+        long size = extension(name).equals("png") ? kilobytes(name, picture.png()) : kilobytes(name, picture.stillSvg());
+        return new Words(String.format(Locale.ROOT, "%s: the space-time diagram, %,d KB", name, size));
+    }
+
+    /** Writes an HTML page; gives how many kilobytes it is. */
+    static long writePage(String name, Supplier<String> page) {
+        if (!List.of("html", "htm").contains(extension(name))) throw refusal(name, "this page can be saved only as .html");
+        return kilobytes(name, page.get());
+    }
+
+    private static IllegalArgumentException refusal(String name, String why) {
+        return new IllegalArgumentException("cannot write \"" + name + "\": " + why);
+    }
+
+    private static long kilobytes(String name, String text) {
+        return kilobytes(name, part -> Files.writeString(part, text));
+    }
+
+    private static long kilobytes(String name, byte[] bytes) {
+        return kilobytes(name, part -> Files.write(part, bytes));
+    }
+
+    private static long kilobytes(String name, Content content) {
         try {
             Path file = Path.of(name).toAbsolutePath();
             if (Files.isDirectory(file)) throw new IOException("it is a folder; give the name of a file");
-            return Math.ceilDiv(write(file, text), 1_000);
+            return Math.ceilDiv(write(file, content), 1_000);
         } catch (IOException | InvalidPathException e) {
             throw cannot("write", name, e);
         }
     }
 
     static Shown publish(Showpiece page, String name) {
-        String said = String.format(Locale.ROOT, "%s, %,d KB: open it with a browser; it holds all it shows and needs no network.", name, kilobytes(name, page.page()));
+        String said = String.format(Locale.ROOT, "%s, %,d KB: open it with a browser; it holds all it shows and needs no network.", name, writePage(name, page::page));
         return new Shown() {
             @Override public String text() {
                 return page.text() + "\n" + said;
@@ -76,11 +114,11 @@ final class TraceFile {
         };
     }
 
-    private static long write(Path file, String text) throws IOException {
+    private static long write(Path file, Content content) throws IOException {
         // Beside the file, so that the last step only renames.
         Path part = file.resolveSibling(file.getFileName() + ".part");
         try {
-            Files.writeString(part, text);
+            content.writeTo(part);
             Files.move(part, file, StandardCopyOption.REPLACE_EXISTING);
             return Files.size(file);
         } finally {
@@ -102,8 +140,10 @@ final class TraceFile {
         }
     }
 
-    private static String ending(String name) {
-        return name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
+    /** In lower case; empty if there is none. A dot in a folder's name starts none. */
+    private static String extension(String name) {
+        int dot = name.lastIndexOf('.');
+        return dot <= name.lastIndexOf('/') ? "" : name.substring(dot + 1).toLowerCase(Locale.ROOT);
     }
 
     /** One sentence: what could not be done, why, what to do. */

@@ -509,7 +509,12 @@ public final class SpaceTime extends Copyable<SpaceTime> implements Shown {
 
     /** Null if it {@link #isBlank}, or if the output holds a long run already: the page has the same picture. */
     @Override public String svg() {
-        return isPart() || isBlank() ? null : Figure.svg(diagram());
+        return isPart() || isBlank() ? null : stillSvg();
+    }
+
+    /** What {@link #png} shows, as an SVG document, also for a long run. */
+    public String stillSvg() {
+        return Figure.svg(diagram());
     }
 
     @Override public String html() {
