@@ -78,7 +78,7 @@ VERBS = {
     "doctor": ("doctor", "check this machine and say what to do", False),
     "uninstall": ("install.uninstall",
                   "remove all that set-up has installed; your work stays", False),
-    "jshell": ("workbench.jshell", "a plain JShell with the course's library", False),
+    "jshell": ("workbench.jshell", "a plain JShell with the course's library", True),
 }
 # They test our course and its library, and need what the installed package leaves out.
 CONTRIBUTORS = {"test", "lint", "bench", "gallery"}

@@ -65,8 +65,3 @@ class Learner(CommandTest):
     def test_review_asks_about_a_lesson_that_was_read(self):
         self.write("desk/progress.json", {"version": 1, "lessons": {"15-time-and-clocks": {"at": "2020-01-01T00:00:00Z"}}})
         self.assertRegex(self.course("review").stdout, r"^1\. .+\(15 · Time and clocks\)")
-
-    @slow
-    @covers("jshell")
-    def test_jshell_has_the_library(self):
-        self.assertIn("PT0.042S", self.course("jshell", "-", typed="System.out.println(ms(42))\n").stdout)

@@ -19,6 +19,7 @@ final class CappedResult {
 
     /** The same data if it fits; otherwise without its redundant forms, and as a last resort the beginning of its text. */
     static DisplayData of(DisplayData all) {
+        if (Terminal.IS_USED) return new DisplayData(text(all));
         for (int dropped = 0; dropped <= RICH.size(); dropped++) {
             List<MIMEType> kept = RICH.subList(dropped, RICH.size());
             if (size(all, MIMEType.TEXT_PLAIN) + kept.stream().mapToLong(type -> size(all, type)).sum() > BYTES) continue;

@@ -1,6 +1,8 @@
 package distsys.kernel;
 
 import org.dflib.jjava.jupyter.kernel.BaseKernel;
+import org.dflib.jjava.jupyter.kernel.display.DisplayData;
+import org.dflib.jjava.jupyter.kernel.display.mime.MIMEType;
 
 /** What every cell may call without an import. */
 public final class Cells {
@@ -31,7 +33,9 @@ public final class Cells {
 
         static void show(Object value) {
             BaseKernel kernel = BaseKernel.notebookKernel();
-            kernel.display(CappedResult.of(kernel.getRenderer().render(value)));
+            DisplayData data = CappedResult.of(kernel.getRenderer().render(value));
+            if (Terminal.IS_USED) System.out.println(data.getData(MIMEType.TEXT_PLAIN)); // in order with what is printed
+            else kernel.display(data);
         }
     }
 }

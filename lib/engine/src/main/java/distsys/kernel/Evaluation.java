@@ -88,6 +88,16 @@ public final class Evaluation {
         if (before != null) before.publishBoth();
     }
 
+    /** Why a declaration does not compile yet, or null if all do. {@code ./course jshell} asks at the end of each file. */
+    public static String firstUnresolved() {
+        return jshell.snippets().filter(snippet -> isUnresolved(jshell.status(snippet))).findFirst()
+                .map(snippet -> explain.missing((DeclarationSnippet) snippet)).orElse(null);
+    }
+
+    private static boolean isUnresolved(Snippet.Status status) {
+        return status == Snippet.Status.RECOVERABLE_DEFINED || status == Snippet.Status.RECOVERABLE_NOT_DEFINED;
+    }
+
     /** Whoever knows what cells have defined; null before the first was evaluated. */
     static JShell jshell() {
         await();
@@ -114,12 +124,12 @@ public final class Evaluation {
         Watch.cellBegins();
         PrintStream out = System.out;
         PrintStream err = System.err;
-        PrintStream notes = MARKED.matcher(source).find() ? out : err;
+        PrintStream notes = Terminal.IS_USED ? Terminal.err() : MARKED.matcher(source).find() ? out : err;
         var cappedOut = new CappedOutput(out);
         var cappedErr = new CappedOutput(notes, cappedOut);
         printed = cappedOut;
-        System.setOut(cappedOut.stream());
-        System.setErr(cappedErr.stream());
+        System.setOut(Terminal.IS_USED ? Terminal.out() : cappedOut.stream());
+        System.setErr(Terminal.IS_USED ? notes : cappedErr.stream());
         depth++;
         try {
             Progress.here().runs(source);
@@ -268,8 +278,7 @@ public final class Evaluation {
         if (snippet instanceof VarSnippet variable && event.causeSnippet() instanceof DeclarationSnippet cause
                 && !cause.name().equals(variable.name())) {
             RESET.put(variable.name(), cause.name()); // null again, or, declared with var, gone
-        } else if (snippet instanceof DeclarationSnippet declared && (event.status() == Snippet.Status.RECOVERABLE_DEFINED
-                || event.status() == Snippet.Status.RECOVERABLE_NOT_DEFINED)) {
+        } else if (snippet instanceof DeclarationSnippet declared && isUnresolved(event.status())) {
             UNRESOLVED.put(declared.name(), declared);
         }
     }
@@ -283,8 +292,7 @@ public final class Evaluation {
                 + String.join(", ", names) + (names.size() == 1 ? " has" : " have") + " lost the value, because " + type
                 + " was defined again; run the cell that sets " + (names.size() == 1 ? "it" : "them") + " once more"));
         UNRESOLVED.forEach((name, snippet) -> {
-            Snippet.Status status = jshell.status(snippet);
-            if (status == Snippet.Status.RECOVERABLE_DEFINED || status == Snippet.Status.RECOVERABLE_NOT_DEFINED) {
+            if (isUnresolved(jshell.status(snippet))) {
                 String why = explain.missing(snippet);
                 if (why.startsWith("line ")) Drafts.unresolved(name, "In " + name + ", " + why.lines().findFirst().orElseThrow());
                 else why.lines().skip(1).findFirst().ifPresent(unfit -> Drafts.unresolved(name, unfit)); // below "no longer fits"
