@@ -63,12 +63,21 @@ def build_tool() -> Finding:
 def steps() -> Iterator[Finding]:
     names = {"venv": "environment", "packages": "packages", "library": "library", "kernel": "kernel"}
     for step in (*environment.steps(), library.STEP, kernel.STEP):
+        if step is environment.VERIFIED:
+            continue  # `jupyterlab` looks for itself
         try:
             ready = not due(step)
         except (OSError, Failure):  # an earlier step is missing
             ready = False
         state = "up to date" if ready else "will be brought up to date" if stamped(step.name) else "not set up yet"
         yield Finding(names[step.name], True, state if ready else f"{state}: {COMMAND} lab or {SETUP} does it", SETUP, not ready)
+
+
+def jupyterlab() -> Finding:
+    if not environment.in_place() and not stamped(environment.PACKAGES.name):
+        return Finding("JupyterLab", True, "not installed yet", SETUP, pending=True)
+    damage = environment.damage()
+    return Finding("JupyterLab", not damage, damage or "loads", environment.remedy())
 
 
 def kernel_answers() -> Finding:
@@ -137,7 +146,7 @@ def findings() -> Iterator[Finding]:
     for check in checks:
         yield check()
     yield from steps()
-    yield from (kernel_answers(), port(), notebooks())
+    yield from (jupyterlab(), kernel_answers(), port(), notebooks())
 
 
 def parser() -> Parser:

@@ -44,6 +44,7 @@ def main(arguments: list[str]) -> int:
         environment.use_current_python()
     if options.fetch_jdk:
         temurin.fetch()
+    environment.recheck()
     everything()
     if options.maven:
         ensure([artifact.STEP])

@@ -4,8 +4,9 @@ import os
 import re
 import signal
 import subprocess
-from collections.abc import Sequence
-from contextlib import suppress
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager, suppress
+from contextvars import ContextVar
 from itertools import takewhile
 from pathlib import Path
 
@@ -22,6 +23,17 @@ CAUSE_LINES = 2
 
 _running: set[subprocess.Popen[bytes]] = set()
 _stopped: set[subprocess.Popen[bytes]] = set()
+_inherited: ContextVar[tuple[int, ...]] = ContextVar("inherited", default=())
+
+
+@contextmanager
+def inheriting(descriptor: int) -> Iterator[None]:
+    """Meanwhile, this thread's logged commands keep the file open. A lock on it lasts until the last of them ends: flock(2)."""
+    before = _inherited.set((*_inherited.get(), descriptor))
+    try:
+        yield
+    finally:
+        _inherited.reset(before)
 
 
 def without_java_options(environment: dict[str, str] | None = None) -> dict[str, str]:
@@ -66,7 +78,8 @@ def logged(command: Sequence[str | Path], log_name: str, *, environment: dict[st
     with log.open("ab" if append else "wb") as output:
         try:
             child = subprocess.Popen([str(part) for part in command], stdin=subprocess.DEVNULL, stdout=output,
-                                     stderr=subprocess.STDOUT, cwd=folder, env=environment, start_new_session=True)
+                                     stderr=subprocess.STDOUT, cwd=folder, env=environment, start_new_session=True,
+                                     pass_fds=_inherited.get())
         except OSError as problem:
             raise Failure(f"{command[0]} cannot be started: {problem.strerror}; {COMMAND} doctor says what is missing.") from None
         _running.add(child)

@@ -1,6 +1,7 @@
 """Set-up as steps that are redone only when their inputs change.
 
-A step's stamp holds the digest of its inputs and is written last, so an interrupted step simply runs again.
+A step's stamp holds the digest of its inputs and is written last, so an interrupted step runs again. It must then trust nothing
+that it left behind: either its work overwrites all of that, or its `reset` removes it.
 """
 
 import fcntl
@@ -14,6 +15,7 @@ from pathlib import Path
 
 from .failure import Failure
 from .paths import COMMAND, ELSEWHERE, ROOT, STAMPS, STATE
+from .process import inheriting
 from .say import progress
 
 
@@ -25,6 +27,7 @@ class Step:
     present: Callable[[], bool]
     work: Callable[[], None]
     seconds: int = 0  # what it usually takes the first time, on two cores
+    reset: Callable[[], None] = lambda: None  # precedes the work, unless the last attempt was finished
 
 
 def digest(*parts: str | Path | Iterable[Path]) -> str:
@@ -62,27 +65,37 @@ def stamp(name: str, key: str) -> None:
     write_atomically(STAMPS / name, key)
 
 
+def forget(name: str) -> None:
+    """The step counts as unfinished."""
+    (STAMPS / name).unlink(missing_ok=True)
+
+
 def due(step: Step) -> bool:
     return stamped(step.name) != step.inputs() or not step.present()
 
 
 def ensure(steps: Iterable[Step], quietly: bool = False) -> None:
     say: Callable[[str], None] = (lambda _: None) if quietly else progress
-    for step in steps:
-        key = step.inputs()  # taken before the work: what is edited meanwhile is due again
-        if stamped(step.name) == key and step.present():
-            continue
-        (STAMPS / step.name).unlink(missing_ok=True)
-        say(f"{step.title} …")
-        start = time.monotonic()
-        step.work()
-        stamp(step.name, key)
+    for step in filter(due, steps):
+        # If only we are killed, the step's commands run on. They hold this lock, so that the next attempt waits for them.
+        with exclusively(f"{step.name}.lock", STAMPS) as lock, inheriting(lock):
+            key = step.inputs()  # taken before the work: what is edited meanwhile is due again
+            finished = stamped(step.name)
+            if finished == key and step.present():
+                continue  # whoever held the lock has done it
+            forget(step.name)
+            say(f"{step.title} …")
+            start = time.monotonic()
+            if not finished:
+                step.reset()
+            step.work()
+            stamp(step.name, key)
         say(f"  {step.name}: done in {time.monotonic() - start:.0f} s")
 
 
 @contextmanager
-def exclusively(name: str = "lock", state: Path | None = None) -> Iterator[None]:
-    """Two terminals may call ./course at once: one sets up, the other waits for it."""
+def exclusively(name: str = "lock", state: Path | None = None) -> Iterator[int]:
+    """Two terminals may call ./course at once: one sets up, the other waits for it. Yields the lock's file descriptor."""
     state = state or STATE
     try:
         state.mkdir(parents=True, exist_ok=True)
@@ -96,4 +109,4 @@ def exclusively(name: str = "lock", state: Path | None = None) -> Iterator[None]
         except BlockingIOError:
             progress(f"another {COMMAND} is setting up the course; waiting for it …")
             fcntl.flock(lock, fcntl.LOCK_EX)
-        yield
+        yield lock.fileno()

@@ -8,9 +8,9 @@ from pathlib import Path
 
 from ..base.failure import Failure
 from ..base.paths import COMMAND, COURSE, DESK, INSTALLED, LOCKS, OURS, ROOT, SOLUTIONS, STATE, VENV
-from ..base.process import logged
-from ..base.steps import Step, digest, write_atomically
-from . import packages
+from ..base.say import progress
+from ..base.steps import Step, digest, due, ensure, forget, write_atomically
+from . import integrity, packages
 
 REQUIREMENTS = LOCKS / "course.txt"
 LAB_RELEASE = 4
@@ -75,22 +75,53 @@ def isolate() -> None:
         os.environ.pop(name, None)
 
 
+def create() -> None:
+    packages.create(VENV, "venv", "--without-pip")
+
+
 def install_packages() -> None:
+    forget(VERIFIED.name)
     packages.install(VENV, REQUIREMENTS, "packages")
-    # Python compiles a module when it is first imported: better now, while the library is being built, than when the learner waits.
-    logged([python(), "-c", "import jupyterlab.labapp, nbformat.sign"], "packages", append=True)
 
 
 def packages_present() -> bool:
     return (prefix() / "bin" / "jupyter-lab").exists()
 
 
+def damage() -> str | None:
+    """What is wrong with the installed packages. It takes a second. A container's tools may leave out files on purpose."""
+    return (None if in_place() else integrity.incomplete_package(VENV)) or integrity.failed_import(python())
+
+
+def remedy() -> str:
+    return f"run {python()} -m pip install --force-reinstall -r {REQUIREMENTS}" if in_place() else f"{COMMAND} setup"
+
+
+def verify() -> None:
+    """Installs damaged packages again, from scratch. Raises a Failure if that does not help."""
+    if not (found := damage()):
+        return
+    progress(f"  {found}, so all packages are installed again")
+    forget(PACKAGES.name)
+    ensure([PACKAGES])
+    if found := damage():
+        raise Failure(f"{found}, even after a new installation; {COMMAND} doctor checks this machine.")
+
+
+def recheck() -> None:
+    """Makes the next set-up repair what was damaged after it had been verified."""
+    if not any(map(due, steps())) and (found := damage()):
+        if in_place():
+            raise Failure(f"{found}; {remedy()}, and then this again.")
+        forget(VERIFIED.name)
+
+
 def steps() -> list[Step]:
-    if in_place():
-        return []  # the container's own tools installed the packages
-    return [
-        Step("venv", "creating a private Python environment in .course/venv", lambda: digest(str(COURSE)),
-             lambda: python().exists(), lambda: packages.create(VENV, "venv", "--without-pip")),
-        Step("packages", "installing JupyterLab and the Java kernel", lambda: digest(str(COURSE), REQUIREMENTS),
-             packages_present, install_packages, 30),
-    ]
+    return [] if in_place() else [ENVIRONMENT, PACKAGES, VERIFIED]  # a container's own tools installed the packages
+
+
+ENVIRONMENT = Step("venv", "creating a private Python environment in .course/venv", lambda: digest(str(COURSE)),
+                   lambda: python().exists(), create)
+PACKAGES = Step("packages", "installing JupyterLab and the Java kernel", lambda: digest(str(COURSE), REQUIREMENTS),
+                packages_present, install_packages, 25, reset=create)
+VERIFIED = Step("verified", "checking the Python packages", PACKAGES.inputs, packages_present, verify, 5)

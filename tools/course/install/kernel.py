@@ -13,10 +13,10 @@ from pathlib import Path
 
 from ..base import locales
 from ..base.failure import Failure
-from ..base.paths import STAMPS, TOOLS, shown
+from ..base.paths import TOOLS, shown
 from ..base.process import logged, without_java_options
 from ..base.say import progress
-from ..base.steps import Step, digest, write_atomically
+from ..base.steps import Step, digest, forget, write_atomically
 from . import environment, jdk, jupyter_settings, library, user_kernel
 
 NAME = "distsys"
@@ -103,6 +103,8 @@ def train() -> None:
     java, jar = jdk.find().java, installed_jar()
     recording, cache = jar.with_name("kernel.aotconf"), jar.with_name("kernel.aot")
     write_specification(java, jar, FLAGS)
+    for unfinished in (recording, cache):
+        unfinished.unlink(missing_ok=True)
     trained, log = logged([*NICE, environment.python(), TOOLS / "train.py", TRAINING, "-XX:AOTMode=record",
                            f"-XX:AOTConfiguration={recording}"], "training", environment=without_java_options())
     for line in log.read_text(errors="replace").splitlines():
@@ -148,7 +150,7 @@ def install() -> None:
     home = homes() / inputs()
     jar = copy_jars(home)
     jupyter_settings.add(NAME)
-    (STAMPS / CACHE.name).unlink(missing_ok=True)
+    forget(CACHE.name)
     write_specification(java, jar, FLAGS)
     remove_unused(home)
 

@@ -59,14 +59,17 @@ def build_ours() -> None:
     if is_current():
         return
     before = json.dumps(source_digests())
-    changed = changed_since(SOURCES) if SOURCES.exists() else {"pom.xml"}
+    if not SOURCES.exists():  # after an unfinished build, Maven would take a half-written jar or class for up to date
+        for module in MODULES:
+            shutil.rmtree(module / "target", ignore_errors=True)
+    changed = changed_since(SOURCES) if SOURCES.exists() else set()
+    SOURCES.unlink(missing_ok=True)  # a build that fails halfway leaves classes of neither version
     if any(file.endswith("pom.xml") for file in changed):
         shutil.rmtree(JARS, ignore_errors=True)  # Maven adds jars there, but never removes one that is no longer needed
     if any(file.endswith("pom.xml") or file.startswith("lib/engine/") for file in changed):
         for folder in ("classes", "maven-status"):  # Maven misses a change in the engine if an earlier run has built it
             shutil.rmtree(LIBRARY / "target" / folder, ignore_errors=True)
     remove_stale_resources()
-    SOURCES.unlink(missing_ok=True)  # a build that fails halfway leaves classes of neither version
     maven.run(["-Dmaven.test.skip=true", "package"], "library", "the library in lib/ could not be built")
     write_atomically(SOURCES, before)
 

@@ -48,10 +48,19 @@ def has_all(class_path: Path) -> bool:
     return class_path.exists() and all(map(os.path.exists, class_path.read_text().strip().split(os.pathsep)))
 
 
+def wrapper_environment() -> dict[str, str]:
+    """mvnw unpacks Maven in TMPDIR, and trusts what it then moves to this folder. Only within one file system is that move atomic."""
+    if command() != ROOT / "mvnw":
+        return {}
+    folder = Path(os.environ.get("MAVEN_USER_HOME") or os.path.expanduser("~/.m2")) / "wrapper"
+    folder.mkdir(parents=True, exist_ok=True)
+    return {"TMPDIR": str(folder)}
+
+
 def run(goals: Sequence[str], log_name: str, what: str) -> None:
     options = ["-B", "-ntp", "-Dstyle.color=never"]
     try:
-        must([command(), *options, *goals], log_name, what, environment=environment(),
+        must([command(), *options, *goals], log_name, what, environment=environment() | wrapper_environment(),
              telling=("ERROR] /", "COMPILATION ERROR", "ERROR", "wget", "curl"))
     except Failure as failure:
         if DOWNLOAD_FAILED.search(str(failure)) and (os.environ.get("https_proxy") or os.environ.get("HTTPS_PROXY")):

@@ -11,6 +11,8 @@ from pathlib import Path
 from ..base.failure import Failure
 from ..base.paths import LOCKS, LOGS, STATE, VENV, shown
 from ..base.process import logged, must
+from ..base.steps import Step, digest, ensure
+from . import integrity
 
 # uv installs in seconds what takes pip half a minute. It gets an environment of its own, whose pip is the fallback.
 INSTALLER = STATE / "installer"
@@ -24,7 +26,11 @@ SOURCE_ARCHIVE = re.compile(r"(?:Downloading|Using cached|Processing) (?:\S*/)?(
 
 
 def base_python() -> str:
-    return str(getattr(sys, "_base_executable", sys.executable)) if sys.prefix == str(VENV) else sys.executable
+    """Never the course's own, which may be about to be deleted. If half of it is gone, only its link still names the base."""
+    if not Path(sys.executable).is_relative_to(VENV):
+        return sys.executable
+    base = str(getattr(sys, "_base_executable", sys.executable))
+    return os.path.realpath(base) if Path(base).is_relative_to(VENV) else base
 
 
 def create(home: Path, log_name: str, *options: str) -> None:
@@ -40,9 +46,10 @@ def create(home: Path, log_name: str, *options: str) -> None:
 
 
 def pip() -> list[str | Path]:
-    if not (INSTALLER / "bin" / "pip").exists() or not (INSTALLER / "bin" / "python").exists():
-        create(INSTALLER, "installer")
-    return [INSTALLER / "bin" / "python", "-m", "pip"]
+    python = INSTALLER / "bin" / "python"
+    ensure([Step("installer", "installing pip", lambda: digest(str(INSTALLER)), python.exists, lambda: create(INSTALLER, "installer"))],
+           quietly=True)
+    return [python, "-m", "pip"]
 
 
 def with_uv(python: Path, requirements: Path, log_name: str) -> bool:
@@ -50,7 +57,13 @@ def with_uv(python: Path, requirements: Path, log_name: str) -> bool:
     if OWN_SOURCES.search(subprocess.run([*pip(), "config", "list"], capture_output=True, text=True).stdout):
         return False
     uv = INSTALLER / "bin" / "uv"
-    if not uv.exists() and logged([*pip(), "install", *PIP, "--only-binary", ":all:", "-r", UV], log_name)[0]:
+
+    def install_uv() -> None:
+        must([*pip(), "install", *PIP, "--ignore-installed", "--only-binary", ":all:", "-r", UV], log_name, "uv could not be installed")
+
+    try:
+        ensure([Step("uv", "installing uv", lambda: digest(UV), uv.exists, install_uv)], quietly=True)
+    except Failure:
         return False
     command: list[str | Path] = [uv, "pip", "install", "--no-config", "--no-cache", "--system-certs", "--python", python,
                                  "--require-hashes", "--no-deps", "-r", requirements]
@@ -63,6 +76,8 @@ def install(home: Path, requirements: Path, log_name: str, afresh: bool = False)
     if afresh or not python.exists():
         create(home, log_name, "--without-pip")
     if not with_uv(python, requirements, log_name):
+        if integrity.incomplete_package(home):  # uv stopped halfway, and pip would not notice
+            create(home, log_name, "--without-pip")
         # --python exists since pip 22.3, which Python 3.11.0 brings: https://pip.pypa.io/en/stable/topics/python-option/
         try:
             must([*pip(), "--python", python, "install", *PIP, "-r", requirements], log_name,

@@ -18,7 +18,7 @@ def everything(with_library: bool = True, with_cache: bool = True) -> None:
     kernel's start-up cache to `cache_meanwhile`."""
     temurin.offer_tested()  # before the long steps: without a JDK they are in vain
     jupyter, first, last = environment.steps(), [], []
-    if with_library or not kernel.present():
+    if with_library or not kernel.present() or any(map(due, jupyter)):  # a new environment has no kernel
         jupyter += [extension.STEP, *[kernel.NAMED] * (not kernel.present())]
         first = [library.STEP]
         # Projects that use the library get the new one, too.

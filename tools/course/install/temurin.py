@@ -125,7 +125,8 @@ def install(api: str, home: Path) -> None:
         unpacked = next((Path(file).parent for file in files if Path(file).name == "release" and jdk.read(Path(file).parent)), None)
         if unpacked is None:
             raise Failure(f"{package['name']} holds no JDK; install one yourself.")
-        shutil.rmtree(home, ignore_errors=True)
+        with suppress(FileNotFoundError):
+            home.rename(draft / "replaced")  # in one move: a half-deleted JDK would still be found
         unpacked.rename(home)
     finally:
         shutil.rmtree(draft, ignore_errors=True)

@@ -20,7 +20,7 @@ class Learner(CommandTest):
         installed = self.json("setup")
         self.assertEqual(json.loads(Path(installed["kernel"]).read_bytes())["argv"][0], f"{installed['java']}/bin/java")
         said = self.course("doctor").stdout
-        self.assertRegex(said, r"ok +kernel +up to date\nok +start +\w+ version")
+        self.assertRegex(said, r"ok +kernel +up to date\nok +JupyterLab +loads\nok +start +\w+ version")
         self.assertNotIn("todo", said)
 
     @covers("run")

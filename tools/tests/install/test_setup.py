@@ -70,6 +70,7 @@ class Installer(InAFolder):
         for program in ("python", "pip", "uv"):
             (self.folder / "bin" / program).touch()
         with (mock.patch.object(packages, "INSTALLER", self.folder), mock.patch.object(packages, "must") as pip,
+              mock.patch.object(packages, "ensure"),
               mock.patch.object(packages, "logged", return_value=(int(uv_fails), None)) as uv,
               mock.patch.object(packages.subprocess, "run", return_value=subprocess.CompletedProcess([], 0, pip_settings))):
             packages.install(self.folder, self.folder / "requirements.txt", "log")
