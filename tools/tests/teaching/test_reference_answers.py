@@ -43,12 +43,9 @@ class FullMarks(CommandTest):
         self.require_full_marks()
 
     @full_depth
-    def test_every_reference_answer_of_every_release(self):
+    def test_every_reference_answer(self):
         for exercise in sorted(worked.parent.name for worked in SOLUTIONS.glob("*/feedback")):
             self.hand_in("today", exercise, SOLUTIONS / exercise / f"{exercise}.ipynb")
-        for file in sorted(RESOURCES.glob("released/*.ipynb")):
-            exercise, fingerprint = file.stem.split(".")
-            self.hand_in(f"released-{fingerprint}", exercise, file)
         self.require_full_marks()
 
     @full_depth

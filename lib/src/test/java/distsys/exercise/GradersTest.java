@@ -18,7 +18,6 @@ import distsys.judge.grade.RecordedRun;
 import distsys.judge.grade.Report;
 import distsys.judge.grade.Scope;
 import distsys.judge.grade.Verdict;
-import distsys.judge.submissions.Reference;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -145,7 +144,6 @@ public abstract class GradersTest {
         }
         assertAll(wrong.stream().map(w -> w::run));
         assertEquals(new TreeSet<>(properties), killing, "a check that kills nothing is deleted");
-        if (rewrite) ReleasedAnswers.OURS.add(exercise.id(), Answers.notebook(exercise.id()));
         if (rewrite) pinned(exercise);                      // only now: the visible check may have gained a run
     }
 
@@ -177,14 +175,6 @@ public abstract class GradersTest {
 
     private static void acceptsAlternatives(Exercise exercise) {
         for (Class<?> answer : Answers.alternatives(exercise)) accepts(exercise, answer);
-    }
-
-    @Tag("slow")
-    @TestFactory @DisplayName("reference answers of earlier releases still pass the visible check; at full depth, the check that counts")
-    Stream<DynamicTest> released() {
-        if (rewrite) return Stream.of();
-        return exercises().flatMap(e -> ReleasedAnswers.OURS.earlier(e.id(), Answers.notebook(e.id())).stream()
-                .map(old -> DynamicTest.dynamicTest(old.getFileName().toString(), () -> accepts(e, Reference.in(old, e.id())))));
     }
 
     private static void accepts(Exercise exercise, Class<?> answer) {

@@ -377,6 +377,9 @@ final class SpreaderMutants {
         }
     }
 
+    @Right("sends each value at once, since a star meets both targets without batches")
+    static final class Star extends Base {}
+
     @Right("has a timer that never stops, and sends a batch whenever there is something new")
     static final class Ticks extends Base {
         private final List<Integer> waiting = new ArrayList<>();

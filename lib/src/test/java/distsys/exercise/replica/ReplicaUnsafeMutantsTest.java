@@ -25,7 +25,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Judges mutants of four Rafts by long runs under steady load, and by storms on other seeds than those of the visible check. */
+/** Judges mutants of five Rafts by long runs under steady load, and by storms on other seeds than those of the visible check. */
 class ReplicaUnsafeMutantsTest extends UnsafeMutants {
 
     private static final List<String> PARTS = List.of("46-raft-election", "46-raft-log", "46-raft-persistence", "46-raft-snapshots");
