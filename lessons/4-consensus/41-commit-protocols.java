@@ -132,7 +132,8 @@ drawSale(overdrawnSale(AskFirst::new).run(ms(40)))     // Ann still has only 10 
 //
 // **Stage 1: no faults.** Write `begin`, which starts the coordinator off, and then `prepare`, `vote` and `decision`, from memory if you
 // can. (You do not inherit `decide`.) All nodes must commit if every part is possible, and otherwise all must abort. No node may commit
-// before all participants have voted yes. Any message may arrive twice.
+// before all participants have voted yes. Any message may arrive twice, even after the decision. A participant that has committed never
+// votes no.
 //
 // | you can call | to |
 // |---|---|

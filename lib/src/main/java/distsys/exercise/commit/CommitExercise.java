@@ -53,7 +53,7 @@ import org.junit.jupiter.api.Order;
         checks = {"allCommit", "allAbort", "repeatedVotes", "works", "lateCopies"},
         task = "Write `begin`, `prepare`, `vote` and `decision`. The coordinator asks for votes, decides, and tells the participants. "
                 + "All nodes, including the coordinator, commit if every participant votes yes, and otherwise abort. Messages may arrive "
-                + "twice.",
+                + "twice, even after the decision. A participant that has committed never votes no.",
         calls = {"tell(new Prepare()), tell(new Decision(commit)): sends it to all participants except this node",
                 "send(coordinator(), new Vote(true)): votes yes; false votes no",
                 "possible(): whether this participant can vote yes",
@@ -67,7 +67,8 @@ import org.junit.jupiter.api.Order;
                 @Rule(value = "That is enough, even if there is only one", mutant = "NeedsTwo"),
                 @Rule(value = "Otherwise all nodes abort", mutant = "IgnoresNo"),
                 @Rule(value = "A vote may arrive twice", mutant = "CountsVotes"),
-                @Rule(value = "So may Prepare", mutant = "AbortsOnACopy")})
+                @Rule(value = "So may Prepare", mutant = "AbortsOnACopy"),
+                @Rule(value = "A participant that has committed never votes no", mutant = "VotesNoAfterCommit")})
 @Stage(id = "timeouts", title = "Timeouts", in = CommitStages.class, seeds = 2,
         checks = {"lostDecision", "lostVote", "safeTimeouts", "lateVotes", "longOutage"},
         task = "Messages get lost or delayed. Set timers in `begin` and `prepare`; write `late` and `question`. A coordinator that "
@@ -239,22 +240,28 @@ public final class CommitExercise implements Interviewed {
     @Property(kind = Kind.SAFETY, points = 1, rules = {
             @Rule(value = "No node commits before all participants have voted yes", mutant = "PresumesCommit"),
             @Rule(value = "That is so however many participants there are", mutant = "VotesInBits"),
-            @Rule(value = "A participant votes yes only if its part is possible, even after a restart", mutant = "VotesUnasked")}, hints = {
-            "Step back from the marked commit. Which participants had voted yes by then, and were their parts possible?",
+            @Rule(value = "A participant votes yes only if its part is possible, even after a restart", mutant = "VotesUnasked"),
+            @Rule(value = "A participant that has committed never votes no", mutant = "VotesNoAfterCommit")}, hints = {
+            "Compare the marked commit with the votes. Who had voted yes by then, were their parts possible, and did a no follow?",
             "Only a yes from every participant justifies a commit. A timeout, a restart or a second copy of a vote is no "
-                    + "substitute. A participant may vote yes only if `possible()` is true.",
+                    + "substitute. A participant may vote yes only if `possible()` is true, and never votes no once it has committed.",
             "Keep the yes voters in a `Set<NodeId>`. Call `finish(true)` in two places only: in `vote`, once the set has all "
-                    + "`participants()`, and in `decision`, if `commit` is true. Send `Vote(true)` only after checking `possible()`."})
-    @DisplayName("No node commits before all participants have voted yes")
+                    + "`participants()`, and in `decision`, if `commit` is true. Send `Vote(true)` only after checking `possible()`, "
+                    + "and `Vote(false)` only if this node has not committed."})
+    @DisplayName("No node commits before all participants have voted yes, and none votes no after it has committed")
     void veto(Trials<Party> trials) {
         trials.ifNever(VOTED).andOnce(trial -> veto(trial, Transaction.of(trial, Weather.STRAGGLER, Transaction.CROWD)))
-                .each(trial -> veto(trial, Transaction.of(trial, Weather.ROUGH)));
+                .each(trial -> {
+                    veto(trial, Transaction.of(trial, Weather.ROUGH));
+                    veto(trial, Transaction.of(trial, Weather.extra(trial)));
+                });
     }
 
     static void veto(Trial<Party> trial, Transaction all) {
         if (!all.yes.isEmpty()) trial.acted();
         for (Finish finish : all.finishes) {
             if (!finish.commit()) continue;
+            standsByItsCommit(all, finish);
             for (NodeId node : all.machines().subList(1, all.machines)) {
                 Event vote = all.yes.get(node);
                 if (vote == null || vote.seq() > finish.event().seq()) {
@@ -272,6 +279,16 @@ public final class CommitExercise implements Interviewed {
                         .expected("a no vote", "yes").because(vote, "The part of " + node + " was impossible.");
             }
         }
+    }
+
+    private static void standsByItsCommit(Transaction all, Finish commit) {
+        Event vote = all.lastNo.get(commit.node());
+        if (vote == null || vote.seq() < commit.event().seq()) return;
+        throw broken("votes-no-after-commit", "A participant commits, and then votes no.",
+                commit.node() + " " + all.describe(commit) + ", but voted no" + all.where(vote) + ".")
+                .expected("a yes, or no vote", "a no").upTo(all.trace, commit.event(), vote)
+                .because(commit.event(), commit.node() + " committed.")
+                .because(vote, "This vote contradicts its outcome.");
     }
 
     @Order(4)

@@ -69,8 +69,9 @@ final class CommitStages {
 
     @Property(kind = Kind.SAFETY, points = 0, hints = {
             "The client plays a network that delivers Prepare a second time. Had n1 already finished by then?",
-            "An outcome is final, whatever arrives afterwards.",
-            "In `prepare`, `vote` and `decision`, call `finish` only if `finished() == null`."})
+            "An outcome is final, whatever arrives afterwards. A participant that has committed never votes no.",
+            "In `prepare`, `vote` and `decision`, call `finish` only if `finished() == null`. If `finished()` is true, `prepare` votes "
+                    + "yes."})
     @DisplayName("A copy that arrives after the decision changes nothing")
     void lateCopies(Trials<Party> trials) {
         on(trials, CommitStages::safe, Scene.LATE_COPIES);

@@ -108,6 +108,8 @@ final class Transaction {
     final List<Finish> finishes = new ArrayList<>();
     /** Participants that have voted yes, and when first. */
     final Map<NodeId, Event> yes = new TreeMap<>();
+    /** Participants that have voted no, and when last. */
+    final Map<NodeId, Event> lastNo = new TreeMap<>();
     /** Participants whose part cannot be done, by index. */
     final TreeSet<Integer> impossible = new TreeSet<>();
     final int machines;
@@ -340,15 +342,16 @@ final class Transaction {
 
     private void read() {
         for (Event e : trace.events()) {
-            if (e.kind() == Kind.SEND && isYes(e.message())) yes.putIfAbsent(e.node(), e);
+            if (e.kind() == Kind.SEND && isVote(e.message(), true)) yes.putIfAbsent(e.node(), e);
+            if (e.kind() == Kind.SEND && isVote(e.message(), false)) lastNo.put(e.node(), e);
             if (e.kind() != Kind.LOG) continue;
             String text = LogLine.of(e).text();
             if (text.equals(Party.COMMITS) || text.equals(Party.ABORTS)) finishes.add(new Finish(e.node(), text.equals(Party.COMMITS), e));
         }
     }
 
-    private static boolean isYes(MessageText sent) {
-        return sent.type().equals("Vote") && sent.has("yes") && sent.text("yes").equals("true");
+    private static boolean isVote(MessageText sent, boolean yes) {
+        return sent.type().equals("Vote") && sent.has("yes") && sent.text("yes").equals(String.valueOf(yes));
     }
 
     /** From when on all nodes were up, for a sentence. */

@@ -7,7 +7,8 @@ import distsys.model.NodeId;
 
 /** Wrong answers to 41-two-phase-commit. */
 @Mutants(value = "41-two-phase-commit", shows = {"a transaction that can commit", "a part that is impossible", "crashes and losses",
-    "a decision that one participant did not hear", "a participant that has not voted yes"})
+    "a decision that one participant did not hear", "a participant that has not voted yes"},
+        more = CommitStageMutants.class)
 final class CommitMutants {
 
     private CommitMutants() {}
