@@ -525,8 +525,8 @@ knob("the master's timeout (ms)", List.of(3000, 3500, 4000, 4500, 5000),
 // A replica keeps its promise for `TERM` (5 s), measured on *its own* clock from the moment the request reached it. `now` is the time on
 // the *master's* clock. Each clock may run too fast or too slow by up to `DRIFT` (1%). The lease holds as long as a majority of all
 // replicas, including the master, is guaranteed to be bound by its promise. It is fine if your lease expires up to 0.1 s early. You may
-// count the promises for each request separately. A master that is the only replica is a majority by itself; the check notes it if you
-// miss this case, but takes no points off.
+// count the promises for each request separately. A master that is the only replica is a majority by itself, so its lease holds without
+// any reply.
 //
 // **Before you write,** try to answer this question. You asked at 10.0 s, and the reply came at 11.0 s. From which moment can you safely
 // start counting the 5 s?

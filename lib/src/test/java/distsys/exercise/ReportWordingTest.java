@@ -64,14 +64,6 @@ class ReportWordingTest {
         assertEquals("No answer:", graded("03-unique-ids", Stub.class, 1).failure().headline());
     }
 
-    @Test @DisplayName("notes a lease that fails a single replica, and takes no points off")
-    void note() {
-        Report report = graded("43-lease", "NeedsAReply", 5);
-        assertEquals(10, report.points());
-        assertTrue(lineBelow(report, "useful").contains("only replica"), report::text);
-        assertFalse(graded("43-lease", "ByReplica", 5).text().contains("only replica"));
-    }
-
     @Tag("slow")
     @Test @DisplayName("shows by what margin a balancer has passed")
     void margin() {

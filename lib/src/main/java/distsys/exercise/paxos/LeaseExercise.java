@@ -68,19 +68,22 @@ public final class LeaseExercise implements Exercise {
             @Rule(value = "There may be any number of questions within a term", mutant = "KeepsAThousand"),
             @Rule(value = "There may be any number of replicas", mutant = "ReplicasInBits"),
             @Rule(value = "A majority is enough", mutant = "WantsAll"),
+            @Rule(value = "A master that is the only replica is a majority", mutant = "NeedsAReply"),
             @Rule(value = "The lease ends at most 0.1 s earlier than it must", mutant = "TooCareful")},
             hints = {
                 "Find the request that a majority has answered. What did granted(…) store for it, and did a later call undo that?",
-                "The master counts towards the majority. Late replies count too, and nothing shortens a lease that has been granted.",
+                "The master counts towards the majority, and may be all of it. Late replies count too, and nothing shortens a lease that "
+                        + "has been granted.",
                 "Remember every request by its number. When replicas / 2 others have granted one, add TERM × (1 − DRIFT) / (1 + DRIFT) "
-                        + "to its time. holds(now) compares with the latest such end."})
+                        + "to its time. holds(now) compares with the latest such end, and is true if replicas == 1."})
     @DisplayName("The lease holds until 0.1 s before its guaranteed end, or longer")
     void useful(Trials<Lease> trials) {
         trials.ifNever("did holds() return false").andOnce(trial -> {
             useful(trial, Promises.many(trial));
             if (Promises.holdsAlone(trial)) return;
-            trials.note("A master that is the only replica is a majority by itself, but your lease does not hold then. "
-                    + "This costs no points.");
+            throw broken("lease-not-used-alone", "The lease is not used.",
+                    "The master is the only replica, so it is a majority by itself. "
+                    + "But 1 ms after asked(…), holds() returns false.").expected(true, false);
         }).each(trial -> useful(trial, Promises.of(trial)));
     }
 

@@ -1,7 +1,6 @@
 package distsys.exercise.paxos;
 
 import distsys.algo.paxos.Lease;
-import distsys.judge.grade.LearnersFault;
 import distsys.judge.grade.Ranges;
 import distsys.judge.grade.Trial;
 import distsys.model.Keyed;
@@ -69,13 +68,9 @@ final class Promises {
                 play(trial, 301, backlog(301, 2, trial.ranges()))).flatMap(List::stream).toList());
     }
 
-    /** Whether the lease of a master that is the only replica holds just after it has asked; false if the answer fails to say. */
+    /** Whether the lease of a master that is the only replica holds just after it has asked. */
     static boolean holdsAlone(Trial<Lease> trial) {
-        try {
-            return play(trial, 1, List.of(new Happening(0, 1, 0), new Happening(MILLI, 0, 0))).getFirst().holds();
-        } catch (LearnersFault _) {
-            return false;
-        }
+        return play(trial, 1, List.of(new Happening(0, 1, 0), new Happening(MILLI, 0, 0))).getFirst().holds();
     }
 
     private static List<Moment> play(Trial<Lease> trial, int replicas, List<Happening> happenings) {

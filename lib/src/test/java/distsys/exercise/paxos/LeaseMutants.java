@@ -66,7 +66,9 @@ final class LeaseMutants {
         }
     }
 
-    @Right("never holds without a reply, which only earns a note about a cluster of one")
+    @Mutant(value = "never holds without a reply, not even in a cluster of one", fails = "useful", hints = {
+            "The master is the only replica. Whose reply is your lease waiting for?",
+            "The master is a majority by itself, so holds(…) is true if replicas == 1."})
     static final class NeedsAReply extends Base {
         NeedsAReply(int replicas) { super(replicas); }
 
@@ -75,7 +77,7 @@ final class LeaseMutants {
         }
     }
 
-    @Right("refuses a cluster of one, which only earns a note")
+    @Mutant(value = "refuses a cluster of one", fails = "useful")
     static final class NeedsOthers extends Base {
         NeedsOthers(int replicas) {
             super(replicas);
