@@ -30,7 +30,7 @@ final class Assignments {
         for (Event given : duringJob(shift)) {
             if (!goesToTheDead.test(given)) continue;
             var wrong = broken("dead-worker-gets-task", "A dead worker gets a task.",
-                    "Long after its last heartbeat, " + MasterStory.assignment(given))
+                    "Long after its last message, " + MasterStory.assignment(given))
                     .expected("no task for " + given.to(), Tasks.name(given)).upTo(shift.trace(), given);
             throw new MasterStory(shift).silence(wrong, given.to(), given.time()).because(given, MasterStory.assignment(given));
         }

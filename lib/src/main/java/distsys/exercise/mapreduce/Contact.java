@@ -42,7 +42,7 @@ final class Contact {
     }
 
     /**
-     * The worker's {@code Started}, or its last heartbeat before a timeout, if the master must have
+     * The worker's {@code Started}, or its last message before a timeout, if the master must have
      * forgotten it between these events; otherwise null.
      */
     Event loss(NodeId worker, Event from, Event to) {
@@ -62,13 +62,9 @@ final class Contact {
         return isTimedOut(last(worker, at.time()), at);
     }
 
-    /**
-     * Whether a silence that begins at this time makes every master time out. A released answer
-     * sets no timer on a report, so it has none for a worker that has only just returned with one.
-     */
-    boolean isWatched(NodeId worker, long time) {
-        Event last = last(worker, time);
-        return last != null && (isHeartbeat(last) || isUnbroken(worker, last, last));
+    /** Whether the master had heard from the worker by this time, so that a silence times out. */
+    boolean isKnown(NodeId worker, long time) {
+        return last(worker, time) != null;
     }
 
     private Event last(NodeId worker, long by) {
@@ -80,7 +76,7 @@ final class Contact {
     }
 
     private static boolean isTimedOut(Event last, Event at) {
-        return last != null && isHeartbeat(last) && at.time() - last.time() >= OVERDUE;
+        return last != null && at.time() - last.time() >= OVERDUE;
     }
 
     private static boolean isHeartbeat(Event e) {

@@ -186,7 +186,8 @@ public final class MasterExercise implements Exercise {
             @Rule(value = "No task is given out twice", mutant = "Twice"),
             @Rule(value = "This holds for any number of tasks", mutant = "BoxedNumbers"),
             @Rule(value = "A worker that has been silent for less than 20 seconds is not dead", mutant = "Nervous"),
-            @Rule(value = "Not even after 19 seconds", mutant = "AlmostPatient")},
+            @Rule(value = "Not even after 19 seconds", mutant = "AlmostPatient"),
+            @Rule(value = "A report ends a silence, too", mutant = "OnlyHeartbeats")},
             hints = {
                 "At the failure, compare free and busy with the tasks that are not done.",
                 "A free worker gets any task that is ready, and neither done nor running. A worker is dead only after 20 s of silence.",
@@ -196,8 +197,8 @@ public final class MasterExercise implements Exercise {
     void together(Trials<Node<?>> trials) {
         var ends = new LongSummaryStatistics();
         trials.ifNever(GAVE).andOnce(trial -> {
-            for (Plan plan : List.of(Plan.smallest(5), Plan.nearlyDead(), Plan.manyReducers(), Plan.manyWorkers(), Plan.manyMaps(),
-                    Plan.manyParts())) {
+            for (Plan plan : List.of(Plan.smallest(5), Plan.nearlyDead(), Plan.silentAfterDone(), Plan.manyReducers(),
+                    Plan.manyWorkers(), Plan.manyMaps(), Plan.manyParts())) {
                 shares(complete(trial, plan));
             }
         }).each(trial -> {

@@ -78,7 +78,7 @@ record MasterSearch(Shift shift, Duration deadline, boolean isFair, boolean hasS
     private static boolean isNoticed(Shift shift, Fault fault) {
         if (!(fault instanceof Fault.Cut cut)) return true;
         NodeId worker = NodeId.of(cut.to().getFirst());
-        return shift.tasks().contact().isWatched(worker, cut.at().toNanos());
+        return shift.tasks().contact().isKnown(worker, cut.at().toNanos());
     }
 
     void recovers(Trial<Node<?>> trial) {

@@ -90,7 +90,6 @@ final class MasterStages {
     void healthyWorker(Trials<Node<?>> trials) {
         trials.each(trial -> {
             MasterExercise.shares(complete(trial, Plan.nearlyDead()));
-            // This costs no points, because a released answer restarts its timer only on heartbeats.
             MasterExercise.shares(complete(trial, Plan.silentAfterDone()));
         });
     }

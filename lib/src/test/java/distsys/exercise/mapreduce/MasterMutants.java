@@ -198,7 +198,7 @@ final class MasterMutants {
 
     @Mutant(value = "considers a worker dead after ten seconds", fails = "together", hints = {
             "A worker was silent for a while, and its task was given to another one. Had it been silent for 20 seconds?",
-            "Set the timer to 20 seconds, and restart it with each message Alive."})
+            "Set the timer to 20 seconds, and restart it on every message from that worker."})
     static final class Nervous extends BaseMaster {
         @Override Duration silence() {
             return seconds(10);
@@ -242,7 +242,7 @@ final class MasterMutants {
 
     @Mutant(value = "considers a worker dead only after 40 seconds", fails = "crashes", hints = {
             "A worker had been silent for more than 20 seconds, and still had its task. When does your master notice?",
-            "Restart a timer of 20 seconds with each Started and Alive. When it fires, the worker's task is open again."})
+            "Restart a timer of 20 seconds on every message from a worker. When it fires, the worker's task is open again."})
     static final class Sluggish extends BaseMaster {
         @Override Duration silence() {
             return seconds(40);

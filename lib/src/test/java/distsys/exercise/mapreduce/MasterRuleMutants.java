@@ -19,6 +19,15 @@ final class MasterRuleMutants {
 
     private MasterRuleMutants() {}
 
+    @Mutant(value = "restarts a worker's timer only on heartbeats",
+            fails = "together", hints = {
+            "A worker lost its task after less than 20 seconds of silence. What was its last "
+                    + "message?",
+            "Restart the Silent timer on every message from a worker, including Done and Failed."})
+    static final class OnlyHeartbeats extends BaseMaster {
+        @Override void reported(NodeId worker) {}
+    }
+
     @Mutant(value = "starts reduce tasks with the old locations while lost map tasks are redone",
             fails = "crashes", hints = {
             "A reduce task names a worker whose output is lost. Had that map task been redone "

@@ -50,10 +50,6 @@ final class MasterStageMutants {
         }
     }
 
-    static final class OnlyHeartbeats extends BaseMaster {
-        @Override void reported(NodeId worker) {}
-    }
-
     static final class Eager extends BaseMaster {
         @Override Duration patience() {
             return seconds(55);
