@@ -51,9 +51,9 @@ import org.junit.jupiter.api.Order;
         visible = @Runs(seeds = 40, length = 10, nodes = {2, 3}), submission = @Runs(seeds = 300, length = 10, nodes = {2, 3, 4}))
 @Stage(id = "no-faults", title = "No faults", in = CommitStages.class, seeds = 4,
         checks = {"allCommit", "allAbort", "repeatedVotes", "works", "lateCopies"},
-        task = "Write `begin`, `prepare`, `vote` and `decision`. The coordinator asks for votes, decides, and tells the participants. "
-                + "All nodes, including the coordinator, commit if every participant votes yes, and otherwise abort. Messages may arrive "
-                + "twice, even after the decision. A participant that has committed never votes no.",
+        task = "Write `begin`, `prepare`, `vote` and `decision`. The coordinator collects votes, and announces its decision. "
+                + "All nodes, including it, commit if every participant votes yes, and otherwise abort. Messages may arrive "
+                + "twice, but never vote no after committing.",
         calls = {"tell(new Prepare()), tell(new Decision(commit)): sends it to all participants except this node",
                 "send(coordinator(), new Vote(true)): votes yes; false votes no",
                 "possible(): whether this participant can vote yes",
