@@ -20,10 +20,18 @@ public final class Server extends Node<Object> {
     /** It is written. */
     public record Done(String what) {}
 
-    record Beat() {}
-    record Fence(int epoch) {}
-    record Fenced(int epoch, int end) {}
-    record Promote(int epoch) {}
+    /** To the controller, twenty times a second. */
+    public record Beat() {}
+
+    /** From the controller: refuse all earlier epochs. */
+    public record Fence(int epoch) {}
+
+    /** The reply to a fence. A larger {@code end} means a more up-to-date log. */
+    public record Fenced(int epoch, int end) {}
+
+    /** From the controller: be the primary of this epoch. */
+    public record Promote(int epoch) {}
+
     private record Tick() {}
     private record Ship(int epoch, List<String> log) {}
     private record Have(int epoch, int length) {}

@@ -153,6 +153,7 @@ public final class FailoverExercise implements Exercise {
                         + "the greater end, and clear ends."})
     @DisplayName("No acknowledged write is lost")
     void keeps(Trials<Controller> trials) {
+        trials.andThen(SoloFailovers.RUNS.judging(trials, "keeps"));
         trials.ifNever("did your controller promote a server").each(trial -> {
             for (Weather weather : Weather.all(trial)) {
                 var run = Service.of(trial, weather);
@@ -177,6 +178,7 @@ public final class FailoverExercise implements Exercise {
                         + "is strictly greater than PATIENCE."})
     @DisplayName("No failover begins before PATIENCE has run out")
     void stays(Trials<Controller> trials) {
+        trials.andThen(SoloFailovers.RUNS.judging(trials, "stays"));
         trials.ifNever("did your controller promote a server").each(trial -> {
             for (Weather weather : Weather.all(trial)) {
                 var run = Service.of(trial, weather);
@@ -200,6 +202,7 @@ public final class FailoverExercise implements Exercise {
                         + "they name another epoch."})
     @DisplayName("No epoch has two primaries")
     void one(Trials<Controller> trials) {
+        trials.andThen(SoloFailovers.RUNS.judging(trials, "one"));
         trials.ifNever("did your controller promote a server").each(trial -> {
             for (Weather weather : Weather.all(trial)) {
                 var run = Service.of(trial, weather);
@@ -222,6 +225,7 @@ public final class FailoverExercise implements Exercise {
                         + "as the silence exceeds PATIENCE."})
     @DisplayName("When a later primary fails, it is replaced as well")
     void again(Trials<Controller> trials) {
+        trials.andThen(SoloFailovers.RUNS.judging(trials, "again"));
         trials.each(trial -> {
             var run = Service.of(trial, Weather.AGAIN);
             recovers(run);

@@ -51,7 +51,7 @@ final class Service {
     /** Enough for the longest run, even if the controller sends fences after every heartbeat. */
     private static final int EVENTS = 200_000;
     /** In milliseconds. Such replies leave time to finish a failover within a second. */
-    private static final int SLOWEST_REPLY = 800;
+    static final int SLOWEST_REPLY = 800;
 
     private static final Distribution LATENCY = Distribution.uniform(ms(1), ms(10));
     /** After the search's last fault: by then any failover that it causes has begun, and by then the service must be back. */

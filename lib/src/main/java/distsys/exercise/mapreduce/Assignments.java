@@ -2,10 +2,12 @@ package distsys.exercise.mapreduce;
 
 import static distsys.judge.grade.Violation.broken;
 
+import distsys.judge.grade.Violation;
 import distsys.model.NodeId;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Times;
+import distsys.trace.Trace;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -72,11 +74,15 @@ final class Assignments {
         for (Event given : duringJob(shift)) {
             String file = MasterStory.field(given, "file");
             Event before = file.isEmpty() ? null : byFile.put(file, given);
-            if (before == null) continue;
-            throw broken("two-executions-share-file", "Two executions share a file.", "Both were told to append to " + file + ".")
-                    .expected("a new file name", file).upTo(shift.trace(), before, given)
-                    .because(before, "This execution got " + file + ".").because(given, "This one got the same file.");
+            if (before != null) throw sharedFile(shift.trace(), before, given);
         }
+    }
+
+    static Violation sharedFile(Trace trace, Event before, Event given) {
+        String file = MasterStory.field(given, "file");
+        return broken("two-executions-share-file", "Two executions share a file.", "Both were told to append to " + file + ".")
+                .expected("a new file name", file).upTo(trace, before, given)
+                .because(before, "This execution got " + file + ".").because(given, "This one got the same file.");
     }
 
     static void areNeeded(Shift shift) {

@@ -113,7 +113,7 @@ public final class MasterExercise implements Exercise {
     /** After this time a second worker may have the task, in nanoseconds. */
     static final long LATE = 60_000_000_000L;
     /** After this time a silent worker is dead, in nanoseconds. */
-    private static final long SILENT = 20_000_000_000L;
+    static final long SILENT = 20_000_000_000L;
     /** A master may round its clock, and may look at it only with each heartbeat. In nanoseconds. */
     static final long ROUNDING = 100_000_000L, SLACK = 6_000_000_000L;
     /** So many events of a run that does not end are shown. */
@@ -205,11 +205,13 @@ public final class MasterExercise implements Exercise {
             Shift shift = complete(trial, World.TOGETHER, Shift.END);
             shares(shift);
             ends.accept(shift.finished().toNanos());
+            noteSlowest(trials, ends);
         });
-        if (ends.getCount() > 0) {
-            trials.note("Your slowest job in a random run took " + Times.text(ends.getMax()) + "; the limit is "
-                    + Times.text(Shift.END) + ".");
-        }
+    }
+
+    private static void noteSlowest(Trials<?> trials, LongSummaryStatistics ends) {
+        trials.note("Your slowest job in a random run took " + Times.text(ends.getMax()) + "; the limit is "
+                + Times.text(Shift.END) + ".");
     }
 
     static void shares(Shift shift) {
@@ -252,6 +254,7 @@ public final class MasterExercise implements Exercise {
             @Rule(value = "A finished reduce task is not lost with its worker", mutant = "RedoesReduces"),
             @Rule(value = "A worker that starts again gets tasks again", mutant = "OnlyOnce"),
             @Rule(value = "It gets them however often it has crashed", mutant = "Blacklists"),
+            @Rule(value = "It gets them however many of its tasks have failed", mutant = "BlacklistsFailures"),
             @Rule(value = "A worker that was considered dead and sends Alive gets tasks again", mutant = "NeverTakesBack"),
             @Rule(value = "A reduce task that a worker gives up is done again", mutant = "IgnoresFailed"),
             @Rule(value = "No new reduce task starts until the lost map tasks are redone", mutant = "ReducesAnyway"),
@@ -272,10 +275,12 @@ public final class MasterExercise implements Exercise {
     @DisplayName("Workers crash or are cut off, some come back, and eventually the result is complete")
     void crashes(Trials<Node<?>> trials) {
         var ends = new LongSummaryStatistics();
+        trials.andThen(SoloJobs.RUNS.judging(trials, "crashes"));
         trials.ifNever(GAVE).andOnce(MasterExercise::recovers).each(trial -> {
             Shift shift = complete(trial, World.CRASHES, Shift.END);
             long end = shift.finished().toNanos();
             ends.accept(end);
+            noteSlowest(trials, ends);
             if (shift.trace().ofKind(distsys.trace.Kind.CRASH).stream().anyMatch(e -> e.time() < end)) trial.saw("a crash before the end");
             if (shift.hadCut(shift.finished())) trial.saw("a worker that is cut off");
             Tasks tasks = shift.tasks();
@@ -290,10 +295,6 @@ public final class MasterExercise implements Exercise {
             }
             forgetsTheLost(shift);
         });
-        if (ends.getCount() > 0) {
-            trials.note("Your slowest job in a random run took " + Times.text(ends.getMax()) + "; the limit is "
-                    + Times.text(Shift.END) + ".");
-        }
     }
 
     private static void recovers(Trial<Node<?>> trial) {
@@ -342,6 +343,7 @@ public final class MasterExercise implements Exercise {
                         + "Finished when reduced holds all parts."})
     @DisplayName("At any time, a reader sees either a complete file of the result or no file")
     void whole(Trials<Node<?>> trials) {
+        trials.andThen(SoloJobs.RUNS.judging(trials, "whole"));
         trials.ifNever("was there a file of the result").andOnce(trial -> {
             var shift = new Shift(trial, Plan.reducedTwice());
             publishes(shift);
@@ -381,6 +383,7 @@ public final class MasterExercise implements Exercise {
                         + "worker that is not late runs it. Clear the timer and the mark in done(…)."})
     @DisplayName("A worker that has become very slow does not hold up the others: after a minute one more worker gets its task")
     void slow(Trials<Node<?>> trials) {
+        trials.andThen(SoloJobs.RUNS.judging(trials, "slow"));
         trials.ifNever(GAVE).andOnce(trial -> {
             // The heartbeats of the workers that join wake the master just after the minute.
             Deadlines.backsUp(complete(trial, Plan.stragglers(2, 5_300)), 2, LATE, Duration.ofMillis(5_300));

@@ -45,8 +45,8 @@ final class Tasks {
 
     Tasks(Trace trace, int maps, int parts) {
         this.trace = trace;
-        this.maps = IntStream.range(0, maps).mapToObj(number -> MAP + number).toList();
-        reduces = IntStream.range(0, parts).mapToObj(part -> REDUCE + part).toList();
+        this.maps = mapNames(maps);
+        reduces = reduceNames(parts);
         workers = trace.nodes().subList(2, trace.nodes().size());
         crashes = trace.ofKind(Kind.CRASH);
         for (Event e : trace.events()) {
@@ -59,6 +59,14 @@ final class Tasks {
             if (e.type().equals("Failed")) failed.add(e);
         }
         contact = new Contact(heard);
+    }
+
+    static List<String> mapNames(int maps) {
+        return IntStream.range(0, maps).mapToObj(number -> MAP + number).toList();
+    }
+
+    static List<String> reduceNames(int parts) {
+        return IntStream.range(0, parts).mapToObj(part -> REDUCE + part).toList();
     }
 
     Contact contact() {
@@ -131,7 +139,9 @@ final class Tasks {
     /** The task that this message is about; empty if it is about none. */
     static String name(Event e) {
         MessageText message = e.message();
-        if (message.has("task")) message = message.part("task");
+        // A message of the answer's own may have a task, too.
+        boolean isReport = message.type().equals("Done") || message.type().equals("Failed");
+        if (isReport && message.has("task")) message = message.part("task");
         boolean maps = message.type().equals("MapTask") && message.has("number");
         if (maps) return MAP + message.text("number");
         return message.type().equals("ReduceTask") && message.has("part") ? REDUCE + message.text("part") : "";

@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Wrong answers to 59-failover. */
-@Mutants(value = "59-failover", seeds = 200, shows = {"another primary", "late heartbeats", "a third change"})
+@Mutants(value = "59-failover", seeds = 200, shows = {"another primary", "late heartbeats", "a third change"},
+        more = ControllerDesigns.class)
 final class FailoverMutants {
 
     private static final String STUCK = "Follow your controller from the primary's last heartbeat on. At which step does it stop?";

@@ -78,21 +78,16 @@ final class FailoverUnsafeMutantsTest extends UnsafeMutants {
             }, PACE, false);
         }
 
-        /** The servers' own messages are not public. */
-        private static boolean is(String type, Object body) {
-            return body.getClass().getSimpleName().equals(type);
-        }
-
         @Override protected boolean isAnswer(NodeId node) {
             return node.index() == Plan.CONTROLLER;
         }
 
         @Override protected boolean isReliable(Object body) {
-            return is("Promote", body);
+            return body instanceof Server.Promote;
         }
 
         @Override protected void received(Message message) {
-            if (!message.from().equals(primaries.get(epoch)) || !is("Beat", message.body())) return;
+            if (!message.from().equals(primaries.get(epoch)) || !(message.body() instanceof Server.Beat)) return;
             silence = Math.max(silence, time() - heard);
             heard = time();
         }

@@ -19,7 +19,7 @@ import java.util.TreeSet;
 
 /** Wrong answers to 22-master. */
 @Mutants(value = "22-master", shows = {"a crash before the end", "a worker that is cut off"}, mechanical = false, seeds = 500,
-        more = MasterRuleMutants.class)
+        more = {MasterRuleMutants.class, MasterDesigns.class})
 final class MasterMutants {
 
     private MasterMutants() {}

@@ -117,6 +117,30 @@ final class MasterRuleMutants {
         }
     }
 
+    @Mutant(value = "gives nothing to a worker that has reported two failures, until it restarts",
+            fails = "crashes", hints = {
+            "The last worker was healthy and free, and got no task. What had it reported earlier?",
+            "Failed says nothing against its sender, which only could not fetch a region. Free "
+                    + "it every time."})
+    static final class BlacklistsFailures extends BaseMaster {
+        private final Map<NodeId, Integer> failures = new TreeMap<>();
+
+        @Override void started(NodeId worker) {
+            failures.remove(worker);
+            super.started(worker);
+        }
+
+        @Override void failed(NodeId worker) {
+            failures.merge(worker, 1, Integer::sum);
+            super.failed(worker);
+        }
+
+        @Override boolean mayGive() {
+            free.removeIf(worker -> failures.getOrDefault(worker, 0) >= 2);
+            return super.mayGive();
+        }
+    }
+
     @Mutant(value = "leaves a worker busy if another has completed its map task first",
             fails = "crashes", hints = {
             "A worker reported a task that was already completed. Did it ever get another one?",
