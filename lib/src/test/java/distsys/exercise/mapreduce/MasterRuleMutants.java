@@ -19,6 +19,15 @@ final class MasterRuleMutants {
 
     private MasterRuleMutants() {}
 
+    @Mutant(value = "restarts a worker's timer only on heartbeats",
+            fails = "together", hints = {
+            "A worker lost its task after less than 20 seconds of silence. What was its last "
+                    + "message?",
+            "Restart the Silent timer on every message from a worker, including Done and Failed."})
+    static final class OnlyHeartbeats extends BaseMaster {
+        @Override void reported(NodeId worker) {}
+    }
+
     @Mutant(value = "starts reduce tasks with the old locations while lost map tasks are redone",
             fails = "crashes", hints = {
             "A reduce task names a worker whose output is lost. Had that map task been redone "
@@ -105,6 +114,30 @@ final class MasterRuleMutants {
     static final class IgnoresDeadFailure extends BaseMaster {
         @Override void failed(NodeId worker) {
             if (busy.containsKey(worker)) super.failed(worker);
+        }
+    }
+
+    @Mutant(value = "gives nothing to a worker that has reported two failures, until it restarts",
+            fails = "crashes", hints = {
+            "The last worker was healthy and free, and got no task. What had it reported earlier?",
+            "Failed says nothing against its sender, which only could not fetch a region. Free "
+                    + "it every time."})
+    static final class BlacklistsFailures extends BaseMaster {
+        private final Map<NodeId, Integer> failures = new TreeMap<>();
+
+        @Override void started(NodeId worker) {
+            failures.remove(worker);
+            super.started(worker);
+        }
+
+        @Override void failed(NodeId worker) {
+            failures.merge(worker, 1, Integer::sum);
+            super.failed(worker);
+        }
+
+        @Override boolean mayGive() {
+            free.removeIf(worker -> failures.getOrDefault(worker, 0) >= 2);
+            return super.mayGive();
         }
     }
 
