@@ -822,16 +822,23 @@ attemptsChart(0, 0.1, 0.2, 0.3, 0.4)        // the share of messages that are lo
 // %% [markdown]
 // ### Watch a short test
 //
-// Here is a short test with one node and two clients. Press **Play** to follow its requests. In the diagram, `cas 0→0` means "if the key
-// holds 0, set it to 0" (the numbers are random). The key holds 4, so the node rightly refuses.
+// Here is a short test with one node and two clients. Press **Play** to follow its requests. In the diagram, `cas 4→0` means "if the key
+// holds 4, set it to 0" (the numbers are random). The key holds 3, so the node rightly refuses.
 
 // %%
-var shortTest = kvTest.nodes(1).requests(4).run();
+var shortTest = kvTest.nodes(1).requests(4).seed(3).run();
 view(shortTest.trace()).title("Clients, their node and the service behind it")
         .subtitle("n0 runs Hasty; lin-kv is the service that holds its keys")
         .label("Write", "write {value}").label("WriteOk", "ok")
         .label("Read", "read").label("ReadOk", "it is {value}")
         .label("Cas", "cas {from}→{to}").request("Cas").until("Error")
+
+// %% tags=["check"]
+{
+    var made = shortTest.history().operations();
+    assert made.getFirst().input().equals(List.of(0, 3)) && made.getFirst().isOk() : made;
+    assert made.get(2).input().equals(List.of(0, List.of(4, 0))) && !made.get(2).isOk() : made;
+}
 
 // %% [markdown]
 // To see any part of a test's history as bars, call `timeline` on its result, as in `racy.rate(200).run().timeline(ms(170), ms(195))`.

@@ -77,7 +77,7 @@ System.out.println("valid with crashes:   " + killed.isValid());
 System.out.println("values lost:          " + lostValues);
 
 // %% [markdown]
-// The node passes the challenge. Yet in the second test it said *ok* to 50 values, and lost every one of them, because it kept them in a
+// The node passes the challenge. Yet in the second test it said *ok* to 52 values, and lost every one of them, because it kept them in a
 // field, and fields do not survive a crash. So what should that *ok* have meant?
 //
 // ## 2 · How it works
@@ -262,8 +262,8 @@ drawRun(live).rows("Ann", "node", "Bob").title("Can a response change in flight?
 
 // %% tags=["check"]
 {
-    assert calm.isValid() && !killed.isValid() && killed.number("workload", "lost-count") == 50 : killed;
-    assert killed.number("stats", "by-f", "broadcast", "ok-count") == 50 : killed;
+    assert calm.isValid() && !killed.isValid() && killed.number("workload", "lost-count") == 52 : killed;
+    assert killed.number("stats", "by-f", "broadcast", "ok-count") == 52 : killed;
     assert powerCut.sent("BroadcastOk") == 1 && ((SimpleFlood) powerCut.node(0)).values().isEmpty() : powerCut;
     var normal = cluster(1, OnSet::new).client("Ann", c -> {
         for (int value : List.of(7, 7, 8)) c.call(c.node(0), new Broadcast(value, value), seconds(1));

@@ -405,7 +405,7 @@ costTable(overlays)
 // ## 5 · Challenges 3b and 3d: broadcast under load
 //
 // Challenge [3b](https://fly.io/dist-sys/3b/) asks only that the flood works: five nodes get ten requests a second, and every value must
-// eventually reach every node. `Flood` passes. But messages take no time here, so the result warns that no two requests overlapped.
+// eventually reach every node. `Flood` passes.
 
 // %%
 var small = workload("broadcast", Flood::new).nodes(5).rate(10).run();

@@ -91,8 +91,8 @@ sketch("You write the nodes; the workbench plays everything else", "checker", "c
 //
 // **What our model leaves out.** No node crashes, and the stores never fail. We run in simulated time, where computing takes no time, so
 // the latencies are those of the protocol alone; section 8 uses real processes. To keep the page quick, tests at 1,000 requests a second
-// are cut short here; the commands run them in full. Unless a test sets a latency, messages take no time either, so each request finishes
-// before the next begins, and races stay hidden. And a valid run shows only that *this* history had no error.
+// are cut short here; the commands run them in full. Unless a test sets a latency, messages take 1 ms on average, which lets requests
+// overlap. And a valid run shows only that *this* history had no error.
 
 // %% jupyter={"source_hidden": true}
 // Helper, which you need not read: Targets, a table of targets and measurements
@@ -190,7 +190,7 @@ firstTwo
 // Why is nothing lost? The links connect all the nodes. So if some nodes have a value and others lack it, then somewhere a node that has it
 // is the neighbour of one that lacks it. The first has had no acknowledgement, so it keeps retrying, and succeeds once the partition heals.
 //
-// Challenge 3b also wants each value everywhere within a few seconds, which we take to mean five. Its links have no delay.
+// Challenge 3b also wants each value everywhere within a few seconds, which we take to mean five. Its links are fast.
 
 // %%
 var small = workload("broadcast", Flood::new).rate(10);
@@ -583,7 +583,8 @@ LoadResult delayed(Supplier<Node<?>> node) {
     return kafka(node).latency(ms(5)).time(seconds(1)).run();
 }
 LoadResult cutOff(Supplier<Node<?>> node) {    // cut for the second half of the run
-    return kafka(node).nemesis(seconds(5), "partition").time(seconds(10)).run();
+    return kafka(node).latency(ms(0))          // so that only the cut holds clients up
+            .nemesis(seconds(5), "partition").time(seconds(10)).run();
 }
 var storeCut = cutOff(StoredLog::new);
 var ownerCut = cutOff(OwnedLog::new);
@@ -811,8 +812,7 @@ snapshot.why()
 //     --rate 1000 --time-limit 2 --virtual --seeds 10
 // ```
 //
-// Keep `--seeds`: a sweep delays messages by 1 ms on average, so that requests overlap. A single simulated run has no delay unless you add
-// `--latency 1`, and without one, even a counter that never uses `cas` can pass.
+// Keep `--seeds`: each seed gives another order of messages, and a race may show in only a few of them.
 //
 // **Challenge 4.** Call the store like any node: `n.Call(ctx, "seq-kv", body, &result)`. The types are `read` (with `key`), `write` (`key`,
 // `value`) and `cas` (`key`, `from`, `to`). The error is `node.Error(20)` if the key does not exist, and `node.Error(22)` if `from` does
