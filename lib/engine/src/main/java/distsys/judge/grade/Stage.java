@@ -8,8 +8,8 @@ import java.lang.annotation.Target;
 
 /**
  * One step toward an exercise's answer, with a short task and a quick check. An exercise's class has two to five of these, in order, or
- * none. Stages carry no points of their own (see {@link #finishes}), and the last one passes only if the whole visible check does, or else its
- * {@linkplain Exercise#decisiveProperty decisive property}.
+ * none. Stages carry no points of their own (see {@link #finishes}), and the last one passes only if the whole visible check does, or
+ * else its {@linkplain Exercise#decisiveProperty decisive property}.
  *
  * <p><b>The order of the checks matters.</b> The first that fails is the verdict. If all pass, the
  * learner watches the first check's first simulation, or its last after {@link Trial#showLast}.
