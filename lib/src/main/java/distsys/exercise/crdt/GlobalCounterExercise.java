@@ -233,6 +233,7 @@ public final class GlobalCounterExercise implements Exercise {
                         + "localState(…), and merge what merge(…) gets."})
     @DisplayName("Every acknowledged addition is eventually counted, even if servers crash and others are left alone")
     void crash(Trials<Node<?>> trials) {
+        trials.andThen(trial -> RepeatedReads.note(trial).ifPresent(trials::note));
         trials.andOnce(Extremes::crashes).each(trial -> agree(trial, World.CRASH));
     }
 
