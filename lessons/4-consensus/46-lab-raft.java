@@ -929,9 +929,9 @@ outcome(powerCut.run(ms(1400)))
 //
 // #### Part D: a short log
 //
-// `Replica` calls `compact(index, snapshot)` during every eighth call to `commit(…)`, before that call returns. Override it: everything up
-// to `index` is in `snapshot`, so the log and the disk can drop those entries. Call `install(index, snapshot)` to make the service continue
-// from a snapshot, whether it comes from the disk or from the leader.
+// `Replica` calls `compact(index, snapshot)` during some calls to `commit(…)`, before they return. It may be any of them, and need not be
+// the same on every server. Override it: everything up to `index` is in `snapshot`, so the log and the disk can drop those entries. Call
+// `install(index, snapshot)` to make the service continue from a snapshot, whether it comes from the disk or from the leader.
 //
 // **Part D requires** that the disk holds at most 1,800 characters after each `compact(…)`; our clients write 40 notes of one or two
 // characters each. A server must catch up within 2 s, even if it lacks entries that all the others have discarded.

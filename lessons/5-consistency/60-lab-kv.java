@@ -892,7 +892,7 @@ calm.view().colour("role").log("log", "{command.what.text} | get", "commitIndex"
 //
 // #### Part C: saving the store in a snapshot
 //
-// After every eighth command, Raft asks your store for a `snapshot()`: an object that holds the store's entire state and never changes
+// Every few commands, Raft asks your store for a `snapshot()`: an object that holds the store's entire state and never changes
 // afterwards, like the result of `Map.copyOf(…)`. When your store provides one, Raft discards the log entries that the snapshot covers. A
 // server that restarts, or has fallen too far behind, receives the snapshot through `restore(snapshot)`. Apart from the data itself, a
 // snapshot must not grow with the number of requests. If you encode it as text, remember that a value can contain any character. Override

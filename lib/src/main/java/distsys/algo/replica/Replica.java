@@ -36,7 +36,7 @@ public abstract class Replica<M> extends Node<Object> {
     /** What the servers agree on: a client's note. The client and its number make it different from all others. */
     public record Command(NodeId client, Note note) {}
 
-    /** The service is asked for a snapshot whenever so many more commands were applied; on a real server, far less often. */
+    /** The usual number of commands between two snapshots. Do not rely on it: checks vary it, and a real server waits far longer. */
     protected static final int SNAPSHOT_EVERY = 8;
 
     /** What a server of the service says to itself, such as that work is done, set with {@link #after}: it comes to {@link #request}. */
@@ -47,6 +47,7 @@ public abstract class Replica<M> extends Node<Object> {
     private final List<String> notes = new ArrayList<>();
     /** Whom to answer when the command at an index is committed. */
     private final SortedMap<Integer, Command> waiting = new TreeMap<>();
+    private transient int snapshotInterval = SNAPSHOT_EVERY;
 
     // ------------------------------------------------------------------ you write: how servers agree
 
@@ -63,7 +64,10 @@ public abstract class Replica<M> extends Node<Object> {
      */
     protected abstract int propose(Object command);
 
-    /** All that was committed up to {@code index} is in {@code snapshot}: your log may forget it, and a server that lacks it gets this. */
+    /**
+     * All that was committed up to {@code index} is in {@code snapshot}: your log may forget it, and a server that lacks it gets this. Any
+     * call to {@link #commit} may call it, and servers need not take their snapshots at the same indexes.
+     */
     protected void compact(int index, Object snapshot) {}
 
     // ------------------------------------------------------------------ you call: what was agreed on
@@ -97,7 +101,7 @@ public abstract class Replica<M> extends Node<Object> {
         }
         log("committed " + index + ": " + (command instanceof Command c ? c.note().text() : Canon.text(command)));
         applied(index, command);
-        Object snapshot = index % SNAPSHOT_EVERY == 0 ? snapshot() : null;
+        Object snapshot = index % snapshotInterval == 0 ? snapshot() : null;
         if (snapshot == null) return;
         compact(index, snapshot);
         log("on disk: " + onDisk() + " characters");
@@ -144,6 +148,7 @@ public abstract class Replica<M> extends Node<Object> {
     @Override protected final void receive(NodeId from, Object msg) {
         if (msg instanceof Own(NodeId client, Object request)) request(client, request);
         else if (servers().contains(from)) hear(from, (M) msg);
+        else if (msg instanceof SnapshotInterval(int commits)) snapshotInterval = commits;
         else request(from, msg);
     }
 

@@ -143,6 +143,7 @@ public final class ElectionExercise implements LabPart {
                     + "larger than `servers().size() / 2`."})
     @DisplayName("A leader needs a majority, and no term has two leaders")
     void oneLeader(Trials<Node<?>> trials) {
+        trials.andOnce(trial -> RuleNotes.find(trial, Storms.ELECTIONS).ifPresent(trials::note));
         trials.andThen(Storms.ELECTIONS.check(Claims::oneLeader));
         trials.untestedIf(Play.NO_LEADER).ifNever("did one of your servers call leads(…)").each(trial -> {
             halves(trial);

@@ -24,7 +24,9 @@ final class ElectionRules {
     /** Whether ElectionTimeout has turned out to be a tick, on which a candidate may repeat its request. */
     private boolean ticks;
 
-    ElectionRules(Seen run, Consumer<Breach> report) {
+    /** @param ticks whether other runs have shown that already */
+    ElectionRules(Seen run, boolean ticks, Consumer<Breach> report) {
+        this.ticks = ticks;
         this.run = run;
         this.report = report;
     }
@@ -33,18 +35,17 @@ final class ElectionRules {
         Rpc message = turn.received();
         if (message.term() > turn.before().term()) laterTerm(turn, message);
         else if (message.term() > 0 && message.term() < turn.before().term()) earlierTerm(turn, message);
-        if (turn.trigger().type().equals("ElectionTimeout")) {
-            if (turn.sent("RequestVote") != Rpc.OTHER) campaign(turn);
-            else if (isTick(turn)) ticks = true;
-        }
+        if (turn.trigger().type().equals("ElectionTimeout") && turn.sent("RequestVote") != Rpc.OTHER) campaign(turn);
+        ticks |= isTick(turn);
         if (message.is("RequestVote") && turn.sent("Vote").agrees()) vote(turn, message);
         if (message.is("Vote")) count(turn, message);
         roles(turn, message);
     }
 
     /** An ordinary Raft may ignore a timeout too, as a leader or if it is outdated. But only a tick keeps a follower waiting. */
-    private static boolean isTick(Turn timeout) {
-        return !timeout.before().leads() && timeout.after().term() == timeout.before().term() && timeout.has(Kind.SET);
+    static boolean isTick(Turn turn) {
+        return turn.trigger().type().equals("ElectionTimeout") && turn.sent("RequestVote") == Rpc.OTHER && !turn.before().leads()
+                && turn.after().term() == turn.before().term() && turn.has(Kind.SET);
     }
 
     private void laterTerm(Turn turn, Rpc message) {
@@ -65,7 +66,8 @@ final class ElectionRules {
 
     private void earlierTerm(Turn turn, Rpc message) {
         boolean counts = Stream.of("votes", "matchIndex").anyMatch(name -> !turn.before().text(name).equals(turn.after().text(name)));
-        if (counts || turn.sent("Vote").agrees() || turn.sent("Appended").agrees()) {
+        boolean yields = message.isFromLeader() && (turn.installs() || turn.before().leads() && !turn.after().leads());
+        if (counts || yields || turn.sent("Vote").agrees() || turn.sent("Appended").agrees()) {
             report.accept(turn.breaks(1, "was in term %d, but accepted a message of term %d", turn.before().term(), message.term()));
         }
     }
@@ -110,7 +112,7 @@ final class ElectionRules {
         if (before.term() == after.term() && !before.vote().isEmpty() && after.text("votedFor").equals("null")) {
             report.accept(turn.breaks(4, "cleared votedFor without entering a new term"));
         }
-        if (message.is("AppendEntries") && message.term() == after.term() && after.text("role").equals("CANDIDATE")) {
+        if (message.isFromLeader() && message.term() == after.term() && after.text("role").equals("CANDIDATE")) {
             report.accept(turn.breaks(4, "heard from the leader of its term, but remained a candidate"));
         }
         if (!before.leads() && after.text("role").equals("FOLLOWER") && turn.sent("AppendEntries") != Rpc.OTHER) {

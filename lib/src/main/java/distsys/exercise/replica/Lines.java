@@ -155,6 +155,7 @@ final class Lines {
     }
 
     private static String askedByClient(Event e) {
+        if (!e.type().equals(QUESTION)) return "";
         return "the client asks " + e.node() + " to note “" + e.message().text("text") + "”";
     }
 

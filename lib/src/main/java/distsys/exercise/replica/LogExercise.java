@@ -163,6 +163,7 @@ public final class LogExercise implements LabPart {
                     + "majority for an entry of its own term. A voter compares last terms, then lengths."})
     @DisplayName("All servers commit the same at each index, and what was acknowledged stays")
     void agree(Trials<Node<?>> trials) {
+        trials.andOnce(trial -> RuleNotes.find(trial, Storms.NOTES).ifPresent(trials::note));
         trials.andThen(Storms.NOTES.checkWithMajorities(run -> Claims.oneLeader(Claims.agree(run))));
         trials.ifNever("did one of your servers commit anything").each(trial -> {
             for (Seen run : Logs.all(trial)) Claims.agree(run);

@@ -24,7 +24,7 @@ final class LogRules {
         if (message.is("RequestVote") && message.term() == turn.after().term()) vote(turn, message);
         if (turn.sent("RequestVote") != Rpc.OTHER) campaign(turn, turn.sent("RequestVote"));
         if (turn.after().leads() && turn.committed() > turn.before().number("commitIndex")) commit(turn);
-        if (message != Rpc.OTHER && !message.is("AppendEntries") && turn.after().lastIndex() < turn.before().lastIndex()) {
+        if (message != Rpc.OTHER && !message.isFromLeader() && turn.after().lastIndex() < turn.before().lastIndex()) {
             report.accept(turn.breaks(8, "deleted entry %d, although nothing conflicted with it", turn.before().lastIndex()));
         }
     }

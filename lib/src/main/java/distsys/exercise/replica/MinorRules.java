@@ -1,6 +1,7 @@
 package distsys.exercise.replica;
 
 import distsys.model.NodeId;
+import distsys.trace.Event;
 import distsys.trace.Kind;
 import java.util.List;
 import java.util.function.Consumer;
@@ -11,18 +12,34 @@ final class MinorRules {
     private final Consumer<Breach> report;
     /** Whether each ElectionTimeout starts an election. Otherwise the answer may keep its deadline in a field. */
     private final boolean hasPlainTimer;
+    /** Whether some message leaves a follower's timer alone. Otherwise the answer may set it again for an unchanged deadline. */
+    private final boolean setsOnlyToReset;
 
     MinorRules(List<Turn> turns, Consumer<Breach> report) {
         this.report = report;
-        List<Turn> timeouts = turns.stream().filter(turn -> turn.trigger().payload().matches("ElectionTimeout(\\(\\))?")).toList();
+        List<Turn> timeouts = turns.stream().filter(turn -> isElectionTimer(turn.trigger()) && !turn.has(Kind.CRASH)).toList();
         hasPlainTimer = !timeouts.isEmpty() && timeouts.stream().allMatch(turn -> turn.sent("RequestVote") != Rpc.OTHER);
+        setsOnlyToReset = turns.stream().anyMatch(turn -> turn.received() != Rpc.OTHER && turn.after().text("role").equals("FOLLOWER")
+                && !turn.has(Kind.SET) && !turn.has(Kind.CRASH));
+    }
+
+    private static boolean isElectionTimer(Event e) {
+        return e.type().equals("ElectionTimeout") && e.payload().matches("ElectionTimeout(\\(\\))?");
     }
 
     void check(Turn turn) {
-        if (hasPlainTimer && turn.sent("Vote").agrees() && !turn.has(Kind.SET)) {
+        Rpc message = turn.received();
+        boolean votes = message.is("RequestVote") && turn.sent("Vote").agrees();
+        boolean repeatsItsVote = message.term() == turn.before().term() && !turn.before().vote().isEmpty();
+        if (hasPlainTimer && votes && !repeatsItsVote && !turn.has(Kind.SET)) {
             report.accept(turn.breaks(5, "granted a vote without resetting its election timer"));
         }
-        if (turn.received().is("Appended") && turn.received().agrees() && turn.after().leads()) {
+        if (hasPlainTimer && setsOnlyToReset && message.isFromLeader() && message.term() < turn.before().term()
+                && turn.effects(Kind.SET).anyMatch(MinorRules::isElectionTimer)) {
+            report.accept(turn.breaks(5, "was in term %d, but reset its election timer for a leader of term %d", turn.before().term(),
+                    message.term()));
+        }
+        if (message.is("Appended") && message.agrees() && turn.after().leads()) {
             NodeId follower = turn.trigger().from();
             int before = turn.before().matchIndex(follower), after = turn.after().matchIndex(follower);
             if (after < before) report.accept(turn.breaks(9, "lowered %s's matchIndex from %d to %d", follower, before, after));

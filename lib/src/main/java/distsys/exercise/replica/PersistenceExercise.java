@@ -137,6 +137,7 @@ public final class PersistenceExercise implements LabPart, Interviewed {
                     + "in the run, recheck part B."})
     @DisplayName("What was acknowledged stays, though servers crash and come back")
     void agree(Trials<Node<?>> trials) {
+        trials.andOnce(trial -> RuleNotes.find(trial, Storms.CRASHES).ifPresent(trials::note));
         trials.andThen(Storms.CRASHES.checkWithMajorities(Claims::agree));
         trials.ifNever("did one of your servers commit anything").each(trial -> {
             for (Seen run : Crashes.all(trial)) Claims.notedOnce(Claims.agree(run));

@@ -54,7 +54,8 @@ final class RaftSearch {
     private Event goal;
     private boolean isHealed;
 
-    private RaftSearch(Trial<Node<?>> trial, boolean notes, boolean restarts) {
+    private RaftSearch(Trial<Node<?>> trial, boolean notes, boolean restarts,
+                       boolean variesSnapshots) {
         this.trial = trial;
         draws = trial.draws(0);
         // Three servers show most bugs in logs, in half as many steps. Elections often need five.
@@ -67,11 +68,15 @@ final class RaftSearch {
                 .surviving(mayDie ? (size - 1) / 2 : 0).recoveringWithin(recovery);
         trial.underFaults(restarts ? model : model.only(LOSS, DELAY, DUPLICATION, PAUSE))
                 .endingWhen(Kind.LOG, e -> notes ? hasRecovered(e) : isHealed && Seen.term(e) > 0);
+        var intervals = new SnapshotIntervals(trial.draws(1), size);
         var interview = new Interview(trial, size,
                 trial.settings().withLatency(Latencies.draw(draws)),
                 afterFaults -> {
                     isHealed = afterFaults;
-                    return notes ? questions() : List.of();
+                    var questions = new ArrayList<Question>();
+                    if (variesSnapshots) questions.addAll(intervals.next(afterFaults));
+                    if (notes) questions.addAll(questions());
+                    return questions;
                 });
         run = new Seen(interview, size, trial.faults());
         healed = trial.healed();
@@ -79,17 +84,22 @@ final class RaftSearch {
 
     /** Part A. */
     static RaftSearch elections(Trial<Node<?>> trial) {
-        return new RaftSearch(trial, false, false);
+        return new RaftSearch(trial, false, false, false);
     }
 
     /** Part B. */
     static RaftSearch notes(Trial<Node<?>> trial) {
-        return new RaftSearch(trial, true, false);
+        return new RaftSearch(trial, true, false, false);
     }
 
-    /** Parts C and D. */
+    /** Part C. */
     static RaftSearch restarts(Trial<Node<?>> trial) {
-        return new RaftSearch(trial, true, true);
+        return new RaftSearch(trial, true, true, false);
+    }
+
+    /** Part D. Half of the runs have no restarts, which repair what is wrong only in memory. */
+    static RaftSearch snapshots(Trial<Node<?>> trial) {
+        return new RaftSearch(trial, true, trial.draws(2).chance(0.5), true);
     }
 
     /**

@@ -11,20 +11,33 @@ record Rpc(MessageText text) {
 
     static final Rpc OTHER = new Rpc(MessageText.of(""));
 
-    private static final Map<String, Set<String>> SKELETON = Map.of(
-            "RequestVote", Set.of("term", "lastLogIndex", "lastLogTerm"),
-            "Vote", Set.of("term", "granted"),
-            "AppendEntries", Set.of("term", "prevLogIndex", "prevLogTerm", "entries", "leaderCommit"),
-            "Appended", Set.of("term", "success", "index"));
+    /** By type, the names that its fields may have. A snapshot's are the skeleton's, or those of the paper's figure 13. */
+    private static final Map<String, List<Set<String>>> SKELETON = Map.of(
+            "RequestVote", List.of(Set.of("term", "lastLogIndex", "lastLogTerm")),
+            "Vote", List.of(Set.of("term", "granted")),
+            "AppendEntries", List.of(Set.of("term", "prevLogIndex", "prevLogTerm", "entries", "leaderCommit")),
+            "Appended", List.of(Set.of("term", "success", "index")),
+            "InstallSnapshot", List.of(Set.of("term", "index", "lastTerm", "snapshot"),
+                    Set.of("term", "lastIncludedIndex", "lastIncludedTerm", "snapshot")));
 
     static Rpc of(Event e) {
         if (!e.isMessage() || !SKELETON.containsKey(e.type())) return OTHER;
         MessageText text = e.message();
-        return text.names().equals(SKELETON.get(e.type())) ? new Rpc(text) : OTHER;
+        return SKELETON.get(e.type()).contains(text.names()) ? new Rpc(text) : OTHER;
+    }
+
+    /** Whether the skeleton has no message of this name. */
+    static boolean hasOtherType(Event message) {
+        return !SKELETON.containsKey(message.type());
     }
 
     boolean is(String type) {
         return text.type().equals(type);
+    }
+
+    /** Whether only a leader sends it. */
+    boolean isFromLeader() {
+        return is("AppendEntries") || is("InstallSnapshot");
     }
 
     int number(String field) {

@@ -3,17 +3,22 @@ package distsys.exercise.replica;
 import distsys.exercise.Find;
 import distsys.judge.grade.Violation;
 import distsys.trace.Kind;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Finds the step that broke one of the lab's rules, which is often several elections before the harm shows. It reads the skeleton's fields
  * and messages, and finds nothing in other designs, so no points may depend on it.
  *
  * <p>Only the run that is shown has its fields, and its verdict must equal that of the run without them. So a breach goes into the story,
- * and into a verdict only if the run is {@linkplain Play#recorded recorded}.
+ * and into a verdict only if the run is {@linkplain Play#recorded recorded}. An answer that passes gets {@link RuleNotes}.
  */
 final class Rulebook {
+
+    /** The others depend on how a list holds the log, or forbid a refusal that a right Raft may give. */
+    private static final Set<Integer> CERTAIN_LOG_RULES = Set.of(6, 9);
 
     private Rulebook() {}
 
@@ -23,19 +28,51 @@ final class Rulebook {
         if (run.trace().changes().isEmpty()) return found;
         List<Turn> turns = Turn.all(run);
         var minor = new MinorRules(turns, found::add);
-        var elections = new ElectionRules(run, found::add);
+        var elections = new ElectionRules(run, false, found::add);
         var logs = new LogRules(run, found::add);
         var disks = new DiskRules(found::add);
         for (Turn turn : turns) {
             if (turn.trigger().seq() > last || hasOtherIndexes(turn)) break;
             disks.check(turn);
-            // An interrupted handler may have done only half of its work.
-            if (turn.has(Kind.CRASH) || turn.before().term() == Fields.UNKNOWN) continue;
+            if (!isReadable(turn)) continue;
             elections.check(turn);
             logs.check(turn);
             if (withMinor) minor.check(turn);
         }
         return found;
+    }
+
+    /**
+     * The breaches that we can hold against an answer that passes, which is more likely to have an unusual design than a bug. So there are
+     * none if it has messages of its own, and its use of timers is judged by all runs together.
+     */
+    static List<Breach> certainBreaches(List<Seen> runs) {
+        var found = new ArrayList<Breach>();
+        if (runs.stream().flatMap(run -> run.sent(Duration.ZERO).stream()).anyMatch(Rpc::hasOtherType)) return found;
+        List<List<Turn>> turns = runs.stream().map(Turn::all).toList();
+        List<Turn> all = turns.stream().flatMap(List::stream).toList();
+        var minor = new MinorRules(all, found::add);
+        boolean ticks = all.stream().anyMatch(ElectionRules::isTick);
+        for (int i = 0; i < runs.size(); i++) {
+            var elections = new ElectionRules(runs.get(i), ticks, found::add);
+            var logs = new LogRules(runs.get(i), breach -> {
+                if (CERTAIN_LOG_RULES.contains(breach.rule())) found.add(breach);
+            });
+            var terms = new SentTerms(found::add);
+            for (Turn turn : turns.get(i)) {
+                terms.check(turn);
+                if (!isReadable(turn)) continue;
+                elections.check(turn);
+                logs.check(turn);
+                minor.check(turn);
+            }
+        }
+        return found;
+    }
+
+    /** An interrupted handler may have done only half of its work. */
+    private static boolean isReadable(Turn turn) {
+        return !turn.has(Kind.CRASH) && turn.before().term() != Fields.UNKNOWN;
     }
 
     /** Whether indexes count from 0, or the list begins at an offset that we cannot read. */

@@ -239,9 +239,10 @@ final class Seen {
         return all;
     }
 
-    /** The client's requests, as they were sent. */
+    /** The client's requests for notes, as they were sent. */
     List<Event> requests() {
-        return Find.all(trace(), e -> e.kind() == Kind.SEND && e.node().index() == size);
+        return Find.all(trace(), e -> e.kind() == Kind.SEND && e.node().index() == size).stream()
+                .filter(e -> e.type().equals(Replica.Note.class.getSimpleName())).toList();
     }
 
     /** Messages among the servers since then. */

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Order;
                 + "`snapshotIndex`, so adjust every place that turns an index into a list position.",
         calls = {
                 "int snapshotIndex, snapshotTerm; Object snapshot: add these fields, and put them into State",
-                "protected void compact(int index, Object newer): rule 16. Called inside every eighth commit(…). Note the term at "
-                        + "index, drop the entries up to it, set the three fields, and save",
+                "protected void compact(int index, Object newer): rule 16. Called inside some of your calls to commit(…). Note the "
+                        + "term at index, drop the entries up to it, set the three fields, and save",
                 "log.subList(0, n).clear(): drops the first n entries",
                 "lastIndex(), entry(index), termAt(index): position 0 now holds index snapshotIndex + 1, and the term at snapshotIndex "
                         + "is snapshotTerm",
@@ -83,7 +83,7 @@ public final class SnapshotsExercise implements LabPart {
     }
 
     @Override public Search<?, ?> search() {
-        return Search.of(RaftSearch::restarts).steps(200_000).checking("catchesUp", RaftSearch::commitsAgain)
+        return Search.of(RaftSearch::snapshots).steps(200_000).checking("catchesUp", RaftSearch::commitsAgain)
                 .checking("inOrder", found -> Claims.snapshots(Claims.inOrder(found.agrees(true))));
     }
 
@@ -129,6 +129,7 @@ public final class SnapshotsExercise implements LabPart {
                     + "`m.lastTerm()`, keep later entries if and only if its last entry matches yours, and acknowledge only its index."})
     @DisplayName("No command is lost, doubled or out of place, with snapshots, crashes and old messages")
     void inOrder(Trials<Node<?>> trials) {
+        trials.andOnce(trial -> RuleNotes.find(trial, Storms.SNAPSHOTS).ifPresent(trials::note));
         trials.andThen(Storms.SNAPSHOTS.checkWithMajorities(run -> Claims.oneLeader(Claims.snapshots(Claims.inOrder(Claims.agree(run))))));
         trials.ifNever("did one of your servers commit anything").each(trial -> {
             for (Seen run : all(trial)) Claims.snapshots(Claims.consistent(run));

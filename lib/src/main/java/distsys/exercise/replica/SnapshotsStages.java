@@ -11,7 +11,7 @@ import org.junit.jupiter.api.DisplayName;
 final class SnapshotsStages {
 
     @Property(kind = Kind.SAFETY, points = 0, hints = {
-            "Step to the commit of index 8, which calls `compact`. Which index does the first entry of the list have after that?",
+            "Step to the first commit that calls `compact`. Which index does the first entry of the list have after that?",
             "Indexes keep counting, but list positions start again. Of the dropped entries, only the last one's index and term remain, "
                     + "and messages may still refer to earlier ones (rules 16 and 17).",
             "An entry is at position `index - snapshotIndex - 1`, and the last index is `snapshotIndex + log.size()`. In `compact`, "

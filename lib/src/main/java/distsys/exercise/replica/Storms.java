@@ -47,7 +47,7 @@ enum Storms {
 
     /** Scripted runs use the lower numbers of a trial's random streams. */
     private static final int PROBE_STREAM = 99, FIRST_PLOT_STREAM = 200;
-    private static final Distribution FAST = Distribution.uniform(Duration.ofMillis(1), Duration.ofMillis(3));
+    static final Distribution FAST = Distribution.uniform(Duration.ofMillis(1), Duration.ofMillis(3));
 
     private final boolean notes;
     final boolean restarts;

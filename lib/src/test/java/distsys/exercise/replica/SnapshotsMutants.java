@@ -137,6 +137,16 @@ final class SnapshotsMutants {
         }
     }
 
+    @Mutant(value = "keeps the old term for the third snapshot that it installs", fails = "catchesUp",
+            hints = {STUCK, SEND, LAST_TERM})
+    static class KeepsAnOldTermOnce extends Right {
+        int installed;
+
+        @Override void replace(InstallSnapshot m) {
+            super.replace(++installed == 3 ? new InstallSnapshot(m.term(), m.lastIncludedIndex(), snapshotTerm, m.snapshot()) : m);
+        }
+    }
+
     @Mutant(value = "syncs the shorter log first, and the snapshot afterwards", fails = "inOrder",
             hints = {RESTARTED, TOGETHER})
     static class ShortensFirst extends Right {
