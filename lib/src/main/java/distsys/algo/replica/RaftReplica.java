@@ -1,6 +1,7 @@
 package distsys.algo.replica;
 
 import distsys.model.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +54,8 @@ public class RaftReplica extends Replica<RaftReplica.Msg> {
     private Object snapshot;
     private int commitIndex;
     private final Map<NodeId, Integer> nextIndex = new TreeMap<>(), matchIndex = new TreeMap<>();
+    /** Null except in lab 60's check, where this node plays the other servers and the timers. */
+    private transient NodeId abstractLog;
 
     // ------------------------------------------------------------------ what survives a crash
 
@@ -97,7 +100,7 @@ public class RaftReplica extends Replica<RaftReplica.Msg> {
     }
 
     private void waitForLeader() {
-        after(ms(150 + random().nextInt(150)), new ElectionTimeout());
+        setTimer(ms(150 + random().nextInt(150)), new ElectionTimeout());
     }
 
     private void campaign() {
@@ -108,7 +111,7 @@ public class RaftReplica extends Replica<RaftReplica.Msg> {
         votes.clear();
         votes.add(id());
         waitForLeader();                                                    // nobody may win: then it asks again
-        for (NodeId other : others()) send(other, new RequestVote(currentTerm, lastIndex(), termAt(lastIndex())));
+        for (NodeId other : others()) tell(other, new RequestVote(currentTerm, lastIndex(), termAt(lastIndex())));
     }
 
     private void vote(NodeId candidate, RequestVote m) {
@@ -120,7 +123,7 @@ public class RaftReplica extends Replica<RaftReplica.Msg> {
             save();
             waitForLeader();
         }
-        send(candidate, new Vote(currentTerm, granted));
+        tell(candidate, new Vote(currentTerm, granted));
     }
 
     private void count(NodeId from, Vote m) {
@@ -144,13 +147,13 @@ public class RaftReplica extends Replica<RaftReplica.Msg> {
     private void heartbeat() {
         if (role != Role.LEADER) return;
         for (NodeId other : others()) replicate(other);
-        after(ms(50), new Heartbeat());
+        setTimer(ms(50), new Heartbeat());
     }
 
     /** Whether this is the leader of this term; one of an earlier term hears which term it is. */
     private boolean isLed(NodeId leader, int term) {
         if (term < currentTerm) {
-            send(leader, new Appended(currentTerm, false, 0));
+            tell(leader, new Appended(currentTerm, false, 0));
             return false;
         }
         role = Role.FOLLOWER;
@@ -177,16 +180,17 @@ public class RaftReplica extends Replica<RaftReplica.Msg> {
         log.add(new Entry(currentTerm, command));
         save();
         for (NodeId other : others()) replicate(other);
+        reportLog();
         return lastIndex();
     }
 
     private void replicate(NodeId to) {
         int prev = nextIndex.get(to) - 1;
         if (prev < snapshotIndex) {
-            send(to, new InstallSnapshot(currentTerm, snapshotIndex, snapshotTerm, snapshot));
+            tell(to, new InstallSnapshot(currentTerm, snapshotIndex, snapshotTerm, snapshot));
         } else {
             var entries = List.copyOf(log.subList(prev - snapshotIndex, log.size()));
-            send(to, new AppendEntries(currentTerm, prev, termAt(prev), entries, commitIndex));
+            tell(to, new AppendEntries(currentTerm, prev, termAt(prev), entries, commitIndex));
         }
     }
 
@@ -195,7 +199,7 @@ public class RaftReplica extends Replica<RaftReplica.Msg> {
         int index = m.prevLogIndex();
         // What lies in the snapshot is committed, so there the logs agree.
         if (index > lastIndex() || index >= snapshotIndex && termAt(index) != m.prevLogTerm()) {
-            send(leader, new Appended(currentTerm, false, Math.min(index - 1, lastIndex())));
+            tell(leader, new Appended(currentTerm, false, Math.min(index - 1, lastIndex())));
             return;
         }
         for (Entry entry : m.entries()) {
@@ -206,7 +210,7 @@ public class RaftReplica extends Replica<RaftReplica.Msg> {
         }
         if (!m.entries().isEmpty()) save();
         commitUpTo(Math.min(m.leaderCommit(), index));
-        send(leader, new Appended(currentTerm, true, index));
+        tell(leader, new Appended(currentTerm, true, index));
     }
 
     private void appended(NodeId from, Appended m) {
@@ -260,6 +264,44 @@ public class RaftReplica extends Replica<RaftReplica.Msg> {
             save();
             install(last, snapshot);
         }
-        send(leader, new Appended(currentTerm, true, last));
+        tell(leader, new Appended(currentTerm, true, last));
+    }
+
+    // ------------------------------------------------------------------ on an abstract log, which is no part of Raft
+
+    private void tell(NodeId server, Rpc rpc) {
+        if (abstractLog == null) send(server, rpc);
+    }
+
+    private void setTimer(Duration delay, Msg timer) {
+        if (abstractLog == null) after(delay, timer);
+    }
+
+    /** Each move goes through Raft's own handlers, so a store that reads the fields above finds what a real run could show it. */
+    @Override final void obey(NodeId from, LogProtocol.Move move) {
+        if (abstractLog == null) cancel(new ElectionTimeout());
+        abstractLog = from;
+        List<NodeId> majority = others().subList(0, servers().size() / 2);
+        switch (move) {
+            case LogProtocol.Follow(int term, var entries, int committed) -> follow(term, entries, committed);
+            case LogProtocol.Acknowledge(int term, int index) -> majority.forEach(other -> hear(other, new Appended(term, true, index)));
+            case LogProtocol.Lead(int term, var entries, int committed) -> {
+                if (term <= currentTerm) return;
+                follow(term - 1, entries, committed);
+                campaign();
+                majority.forEach(other -> hear(other, new Vote(term, true)));
+            }
+        }
+    }
+
+    private void follow(int term, List<LogProtocol.Entry> entries, int committed) {
+        List<Entry> all = entries.stream().map(entry -> new Entry(entry.term(), entry.command())).toList();
+        hear(others().getFirst(), new AppendEntries(term, 0, 0, all, committed));
+    }
+
+    private void reportLog() {
+        if (abstractLog == null) return;
+        List<LogProtocol.Entry> entries = log.stream().map(entry -> new LogProtocol.Entry(entry.term(), entry.command())).toList();
+        send(abstractLog, new LogProtocol.Proposed(currentTerm, snapshotIndex, entries));
     }
 }

@@ -149,8 +149,12 @@ public abstract class Replica<M> extends Node<Object> {
         if (msg instanceof Own(NodeId client, Object request)) request(client, request);
         else if (servers().contains(from)) hear(from, (M) msg);
         else if (msg instanceof SnapshotInterval(int commits)) snapshotInterval = commits;
+        else if (msg instanceof LogProtocol.Move move) obey(from, move);
         else request(from, msg);
     }
+
+    /** Only {@link RaftReplica} can run on an abstract log. */
+    void obey(NodeId abstractLog, LogProtocol.Move move) {}
 
     // ------------------------------------------------------------------ the service
 

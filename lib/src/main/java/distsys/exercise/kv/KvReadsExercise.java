@@ -45,6 +45,7 @@ public final class KvReadsExercise implements Exercise {
                         + "skipping duplicate writes."})
     @DisplayName("Reads and writes of all clients are linearizable, even while a leader is cut off")
     void linearizable(Trials<Node<?>> trials) {
+        trials.andThen(AbstractRuns::linearizable);
         trials.ifNever("did your store answer a client").andOnce(KvReadsExercise::longRuns).each(trial -> {
             Claims.linearizable(trial, Serving.deposed(trial));
             for (Weather weather : Weather.values()) Claims.linearizable(trial, Serving.together(trial, weather));

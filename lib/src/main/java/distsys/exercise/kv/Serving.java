@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -55,20 +56,28 @@ final class Serving {
 
     /** @param meet is shown each customer when it is made, and may keep it */
     Serving(Trial<? extends Node<?>> trial, int servers, Settings settings, List<List<Errand>> errands, Consumer<Customer> meet) {
+        this(servers, errands, meet, customers -> {
+            List<Supplier<? extends Node<?>>> nodes = new ArrayList<>(Collections.nCopies(servers, trial.nodes()));
+            nodes.addAll(customers);
+            Duration last = Collections.max(errands.stream().map(mine -> mine.getLast().at()).toList());
+            return trial.run(servers, settings.withUntil(last.plus(PATIENCE)).withStrict(false), nodes);
+        });
+    }
+
+    /** @param run simulates the servers as the first nodes, and the customers that it is given as the last */
+    Serving(int servers, List<List<Errand>> errands, Consumer<Customer> meet, Function<List<Supplier<Customer>>, Outcome<Node<?>>> run) {
         var recorder = History.recorder();
-        List<Supplier<? extends Node<?>>> nodes = new ArrayList<>(Collections.nCopies(servers, trial.nodes()));
-        Duration last = Duration.ZERO;
+        var nodes = new ArrayList<Supplier<Customer>>();
         for (int i = 0; i < errands.size(); i++) {
             int which = i;
             List<Errand> mine = errands.get(i);
-            if (mine.getLast().at().compareTo(last) > 0) last = mine.getLast().at();
             nodes.add(() -> {
                 var customer = new Customer(servers, which, WAITS[which % WAITS.length], mine, recorder);
                 meet.accept(customer);
                 return customer;
             });
         }
-        outcome = trial.run(servers, settings.withUntil(last.plus(PATIENCE)).withStrict(false), nodes);
+        outcome = run.apply(nodes);
         for (Node<?> node : outcome.nodes()) if (node instanceof Customer customer) customers.add(customer);
         history = recorder.history();
     }

@@ -3,5 +3,6 @@
  *
  * <p>{@link Customer} asks, and asks again elsewhere if nobody answers. {@link Serving} is a run of the store with such customers while
  * something goes wrong; {@link Weather} says what. Only what customers are told is judged, so any Raft will do.
+ * {@link AbstractRuns} replace the library's Raft by an {@link AbstractLog}.
  */
 package distsys.exercise.kv;

@@ -5,6 +5,7 @@ import distsys.algo.replica.Calls.ClientReply;
 import distsys.algo.replica.Calls.Get;
 import distsys.exercise.Mutant;
 import distsys.exercise.Mutants;
+import distsys.model.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -185,6 +186,38 @@ final class KvReadsMutants {
     static class OneReadFreesAll extends ReadsAlong {
         @Override void answer(Wanted asked, Wanted done) {
             if (done.equals(asked)) super.answer(asked, done);
+        }
+    }
+
+    @Mutant(value = "lets a read wait for a barrier that was proposed up to a second before it arrived", fails = "linearizable", hints = {
+            STALE,
+            "Acknowledgements can be slow. They show that a majority followed this leader when they were sent, not that it still does.",
+            LOG})
+    static class JoinsABarrier extends RightStore {
+        record Barrier(NodeId server, Duration proposed) {}
+
+        final List<Wanted> reads = new ArrayList<>();
+        Barrier open;
+
+        @Override void want(Wanted wanted) {
+            if (!(wanted.what() instanceof Get)) {
+                super.want(wanted);
+                return;
+            }
+            if (open == null || now().minus(open.proposed()).compareTo(seconds(1)) > 0) {
+                reads.clear();
+                open = new Barrier(id(), now());
+                if (propose(open) == 0) open = null;
+            }
+            if (open == null) send(wanted.client(), new NotLeader(wanted.number()));
+            else reads.add(wanted);
+        }
+
+        @Override protected void applied(int index, Object command) {
+            super.applied(index, command);
+            if (!command.equals(open)) return;
+            for (Wanted read : reads) send(read.client(), new ClientReply(read.number(), carryOut(read.what())));
+            open = null;
         }
     }
 

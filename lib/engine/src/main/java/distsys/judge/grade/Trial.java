@@ -265,6 +265,12 @@ public final class Trial<T> {
         for (int i = 0; i < factories.size(); i++) {
             ids.add(i < members ? NodeId.of(i) : new NodeId(i, alone ? "client" : "c" + (i - members)));
         }
+        return run(members, settings, ids, factories, nemesis);
+    }
+
+    /** The same, if the check names the nodes. Each id has its place in the list as its index. */
+    public <N extends Node<?>> Outcome<N> run(int members, Settings settings, List<NodeId> ids,
+                                              List<? extends Supplier<? extends N>> factories, Predicate<Steering> nemesis) {
         Plan plan = simulations.size() < plans.size() ? plans.get(simulations.size()) : Plan.NONE;
         boolean isSearched = searched != null && searched.isNext();
         Settings planned = isSearched ? searched.applyTo(settings) : plan.applyTo(settings);
