@@ -10,8 +10,8 @@ FOLDERS = [module / "src" / "main" / "java" for module in MODULES]
 IMPORT = re.compile(r"\bimport (?:static )?(distsys(?:\.[a-z]\w*)*)\.[A-Z*]")
 PUBLIC = re.compile(r"^(?:@\S+ )*public ", re.M)
 # Users meet these without a lesson importing them: in their own checks, or in a signature.
-NOT_IMPORTED = ("judge/grade/*", "exercise/DenseFaults", "run/sim/Steering", "see/play/NodeCard",
-                "see/touch/Knob", "see/view/Description", "trace/type/*")
+NOT_IMPORTED = ("judge/grade/*", "run/sim/Steering", "see/play/NodeCard", "see/touch/Knob",
+                "see/view/Description", "trace/type/*")
 
 
 def imported_packages() -> set[str]:

@@ -1,9 +1,5 @@
 package distsys.exercise.commit;
 
-import static distsys.judge.grade.Hardship.CRASH_IN_HANDLER;
-import static distsys.judge.grade.Hardship.LATE_MESSAGE;
-import static distsys.judge.grade.Hardship.LONG_OUTAGE;
-import static distsys.judge.grade.Hardship.QUICK_RESTART;
 import static distsys.judge.grade.Violation.broken;
 
 import distsys.algo.commit.Party;
@@ -191,7 +187,7 @@ public final class CommitExercise implements Interviewed {
     }
 
     @Order(2)
-    @Property(kind = Kind.SAFETY, points = 4, despite = {LATE_MESSAGE, QUICK_RESTART, CRASH_IN_HANDLER, LONG_OUTAGE}, rules = {
+    @Property(kind = Kind.SAFETY, points = 4, rules = {
             @Rule(value = "A node may crash in the middle of a method: what it decides is on its disk before it tells",
                     mutant = "TellsThenWrites"),
             @Rule(value = "A participant that has voted yes does not abort on its own", mutant = "Impatient"),

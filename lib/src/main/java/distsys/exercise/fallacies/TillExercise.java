@@ -7,7 +7,6 @@ import distsys.exercise.fallacies.Reporting.World;
 import distsys.judge.grade.Asks;
 import distsys.judge.grade.Asks.Runs;
 import distsys.judge.grade.Exercise;
-import distsys.judge.grade.Hardship;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
@@ -176,7 +175,7 @@ public final class TillExercise implements Exercise {
     }
 
     @Order(3)
-    @Property(kind = Kind.LIVENESS, points = 3, despite = Hardship.LATE_MESSAGE, rules = {
+    @Property(kind = Kind.LIVENESS, points = 3, rules = {
             @Rule(value = "Messages are lost: a till tries again", mutant = "UnboundedTimeout"),
             @Rule(value = "It does not give up before every sale is booked", mutant = "GivesUp"),
             @Rule(value = "That holds however long it hears nothing", mutant = "GivesUpLater"),

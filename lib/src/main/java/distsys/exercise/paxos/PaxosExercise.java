@@ -11,6 +11,7 @@ import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Rule;
+import distsys.judge.grade.Search;
 import distsys.judge.grade.Stage;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
@@ -95,6 +96,11 @@ public final class PaxosExercise implements Exercise {
     private static final int BEGINNING = 60;
     private static final String SAID = "did a server say that a value is chosen";
 
+    @Override public Search<?, ?> search() {
+        return Search.of(Synod::searched).steps(200_000).checking("one", PaxosExercise::oneValue)
+                .checking("backed", PaxosExercise::claimsAreBacked);
+    }
+
     @Order(1)
     @Property(kind = Kind.LIVENESS, points = 2, rules =
             @Rule(value = "The proposer sends Accept to all servers once a majority has promised", mutant = "AsksItself"),
@@ -148,15 +154,19 @@ public final class PaxosExercise implements Exercise {
     void one(Trials<Member> trials) {
         onEachSynod(trials, (trial, synod) -> {
             if (synod.claims.stream().map(c -> c.deed().event().node()).distinct().count() > 1) trial.saw("two servers that know a choice");
-            Conduct.Breach breach = Conduct.of(synod.trace);
-            // Two chosen values would not tell the learner that the order of ballots is to blame.
-            if (breach != null && breach.isTie()) throw violation(breach, synod);
-            agree("two-values-chosen", "Two values are chosen.", synod.claims.stream().map(Claim::deed).toList(), synod);
-            agree("two-values-chosen-but-no-server", "Two values are chosen, but no server knows of both.", synod.choices, synod);
-            agree("one-ballot-two-values", "One ballot has two values.", synod.clash, synod);
-            agree("one-ballot-two-attempts", "One ballot has two attempts.", synod.reuse, synod);
-            if (breach != null) throw violation(breach, synod);
+            oneValue(synod);
         });
+    }
+
+    private static void oneValue(Synod synod) {
+        Conduct.Breach breach = Conduct.of(synod.trace);
+        // Two chosen values would not tell the learner that the order of ballots is to blame.
+        if (breach != null && breach.isTie()) throw violation(breach, synod);
+        agree("two-values-chosen", "Two values are chosen.", synod.claims.stream().map(Claim::deed).toList(), synod);
+        agree("two-values-chosen-but-no-server", "Two values are chosen, but no server knows of both.", synod.choices, synod);
+        agree("one-ballot-two-values", "One ballot has two values.", synod.clash, synod);
+        agree("one-ballot-two-attempts", "One ballot has two attempts.", synod.reuse, synod);
+        if (breach != null) throw violation(breach, synod);
     }
 
     private static void onEachSynod(Trials<Member> trials, BiConsumer<Trial<Member>, Synod> property) {
@@ -167,7 +177,6 @@ public final class PaxosExercise implements Exercise {
             if (!synod.claims.isEmpty()) trial.acted();
             property.accept(trial, synod);
             if (trial.draws(6).chance(0.2)) property.accept(trial, Synod.restless(trial));
-            for (Synod faulty : Synod.underDenseFaults(trial)) property.accept(trial, faulty);
         });
     }
 

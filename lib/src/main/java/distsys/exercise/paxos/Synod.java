@@ -1,12 +1,12 @@
 package distsys.exercise.paxos;
 
 import distsys.algo.paxos.Member;
-import distsys.exercise.DenseFaults;
 import distsys.judge.grade.Trial;
 import distsys.model.Keyed;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Distribution;
+import distsys.run.FaultModel;
 import distsys.run.Outcome;
 import distsys.run.Settings;
 import distsys.trace.Event;
@@ -29,10 +29,12 @@ import java.util.TreeSet;
 final class Synod {
 
     static final Duration END = Duration.ofSeconds(4);
-    /** Tells the draws of a trial's dense faults from its other draws. */
-    private static final int DENSE_DRAWS = 100;
-    /** The most variants of one run with dense faults. */
-    private static final int VARIANTS = 6;
+    /** A run of the search goes on for this long after its last fault, so that what was held back can do its harm. */
+    private static final Duration AFTERMATH = Duration.ofSeconds(1);
+    /** Fast enough to fit a whole attempt between two others; ordinary; and so uneven that messages often overtake each other. */
+    private static final List<Distribution> LATENCIES = List.of(
+            Distribution.uniform(Duration.ofNanos(100_000), Duration.ofNanos(500_000)),
+            Distribution.uniform(Duration.ofMillis(1), Duration.ofMillis(5)), Distribution.logNormal(Duration.ofMillis(2), 2));
 
     /** Something that a member did about a value. @param what after the member's name: {@code said that “n0” is chosen} */
     record Deed(String value, Event event, String what) {
@@ -169,20 +171,12 @@ final class Synod {
                 .withFaults(Trouble.restless(trial.draws(7))), trial.nodes())));
     }
 
-    /** Of members under dense random faults. Only safety can be judged: a run may end before a patient answer has chosen. */
-    static List<Synod> underDenseFaults(Trial<Member> trial) {
-        return trial.once("dense faults", () -> {
-            Keyed draws = trial.draws(DENSE_DRAWS);
-            var servers = Collections.nCopies(draws.chance(0.7) ? 3 : trial.size(), trial.nodes());
-            DenseFaults faults = DenseFaults.drawn(draws, servers.size(), Duration.ZERO, Trouble.OVER);
-            // Without its second phase no attempt succeeds, so the proposers keep trying, and votes of many ballots pile up.
-            if (draws.chance(0.6)) faults = faults.holdingBack(draws.pick(List.of("Accept", "Accept", "Accepted")));
-            var all = new ArrayList<>(List.of(new Synod(trial.run(faults.applyTo(trial.settings()), servers))));
-            for (DenseFaults variant : faults.aimedAtLateSyncs(all.getFirst().trace, draws, VARIANTS)) {
-                all.add(new Synod(trial.run(variant.applyTo(trial.settings()), servers)));
-            }
-            return all;
-        });
+    /** A run of the fault search. Only safety can be judged: it may end before a patient answer has chosen. */
+    static Synod searched(Trial<Member> trial) {
+        Keyed draws = trial.draws(0);
+        int servers = draws.chance(0.7) ? 3 : trial.size();
+        trial.underFaults(FaultModel.among(servers).recoveringWithin(AFTERMATH));
+        return new Synod(trial.run(trial.settings().withLatency(draws.pick(LATENCIES)), Collections.nCopies(servers, trial.nodes())));
     }
 
     /** Of members to whom nothing happens, or of such that suffer everything that Paxos has to bear. */

@@ -32,14 +32,6 @@ public @interface Property {
     /** What it is worth. If it is 0 and a {@link Stage} names the property, it runs only in stages. */
     int points();
 
-    /**
-     * Faults that the grader adds to the runs that this property simulates. After a seed has passed, it is tried up to twice more, each
-     * time with one more of them. A run lasts as much longer as they do, so the property must not assume when it ends.
-     *
-     * <p>This doubles the property's cost. Name only faults that the exercise's text allows.
-     */
-    Hardship[] despite() default {};
-
     /** The rules of the exercise's text that this property checks. */
     Rule[] rules() default {};
 

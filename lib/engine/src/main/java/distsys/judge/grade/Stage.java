@@ -45,8 +45,8 @@ public @interface Stage {
     /**
      * The names of {@link Property} methods. One with 0 points runs only in stages, and needs hints
      * like any other. The first that fails is the verdict; if all pass, the first one's run is
-     * shown. {@link Property#despite}, {@link Trials#andOnce}, {@link Trials#andThen} and the
-     * {@link Search} are left to the visible check.
+     * shown. {@link Trials#andOnce}, {@link Trials#andThen} and the {@link Search} are left to the
+     * visible check.
      */
     String[] checks();
 

@@ -1,7 +1,5 @@
 package distsys.judge.grade;
 
-import distsys.judge.grade.Adversary.Plan;
-import distsys.judge.grade.Adversary.Simulated;
 import distsys.model.Keyed;
 import distsys.model.Node;
 import distsys.model.NodeId;
@@ -27,7 +25,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /**
  * One run of a property: a seed, a size, a length, and the learner's class.
@@ -36,7 +33,7 @@ import java.util.stream.IntStream;
  */
 public final class Trial<T> {
 
-    private static final long CHECK = 0xC4EC, HARDSHIPS = 0x4A2D;
+    private static final long CHECK = 0xC4EC;
     /** Far more than a right answer needs; a node that never stops sending reaches it soon. */
     private static final long EVENTS = 20_000;
     /** Of a message so many characters are told. */
@@ -53,16 +50,9 @@ public final class Trial<T> {
     private long digest, events;
     /** Null unless a learner is touching this run. */
     private Tap tap;
-    /** In order, including those that another property has made for it. */
-    private final List<Simulated> simulations = new ArrayList<>();
-    /** The faults to add to each simulation, in the same order. */
-    private List<Plan> plans = List.of();
     /** Null unless this is one run of a {@link Search}. */
     private SearchedRun searched;
     private boolean failsInSearch;
-
-    /** What {@link #once} has made, or the error that it threw, and what was simulated for it. */
-    private record Made(Object value, List<Simulated> simulations) {}
 
     Trial(Subject<T> subject, Map<Object, Object> shared, Map<String, Integer> coverage, long seed, int size, int length, boolean shown) {
         this.subject = subject;
@@ -86,16 +76,6 @@ public final class Trial<T> {
         return this;
     }
 
-    /** The same trial again, with one more hardship in each simulation; null if there is nothing to aim one at. */
-    Trial<T> harder(Set<Hardship> allowed, int round) {
-        Keyed draws = Keyed.stream(seed, HARDSHIPS, round);
-        List<Plan> harder = simulations.stream().map(run -> Adversary.against(run, allowed, draws)).toList();
-        if (harder.equals(simulations.stream().map(Simulated::plan).toList())) return null;
-        var again = new Trial<>(subject, new HashMap<>(), new HashMap<>(), seed, size, length, shown).through(tap).excusing(excusesUnwritten);
-        again.plans = harder;
-        return again;
-    }
-
     /** A trial for one run of a search, which is not shown. */
     Trial<T> within(FaultSource faults) {
         return within(faults, false);
@@ -116,15 +96,6 @@ public final class Trial<T> {
     void count(Trial<T> part) {
         digest = Keyed.mix(digest + part.digest);
         events += part.events;
-    }
-
-    /** The violation, with a sentence about the hardships in its run, if that had any. */
-    Violation explained(Violation broken) {
-        for (Simulated run : simulations) {
-            if (broken.trace() == null || broken.trace().digest() != run.trace().digest() || run.plan().clauses().isEmpty()) continue;
-            return broken.adding("In this run, " + String.join(", and ", run.plan().clauses()) + ".");
-        }
-        return broken;
     }
 
     /** Of every draw in this run. */
@@ -167,17 +138,10 @@ public final class Trial<T> {
     public <R> R once(Object key, Supplier<R> make) {
         if (shown) return make.get();
         Object place = List.of(seed, size, length, key);
-        var known = (Made) shared.get(place);
-        int before = simulations.size();
-        if (known == null) {                                        // not computeIfAbsent: what is made may ask for something else
-            Object value = made(make);
-            known = new Made(value, List.copyOf(simulations.subList(before, simulations.size())));
-            shared.put(place, known);
-        } else {
-            simulations.addAll(known.simulations());
-        }
-        if (known.value() instanceof Error fails) throw fails;
-        return (R) known.value();
+        // Not computeIfAbsent: what is made may ask for something else.
+        if (!shared.containsKey(place)) shared.put(place, made(make));
+        if (shared.get(place) instanceof Error fails) throw fails;
+        return (R) shared.get(place);
     }
 
     private static Object made(Supplier<?> make) {
@@ -272,9 +236,8 @@ public final class Trial<T> {
         for (int i = 0; i < factories.size(); i++) {
             ids.add(i < members ? NodeId.of(i) : new NodeId(i, alone ? "client" : "c" + (i - members)));
         }
-        Plan plan = simulations.size() < plans.size() ? plans.get(simulations.size()) : Plan.NONE;
         boolean isSearched = searched != null && searched.isNext();
-        Settings planned = isSearched ? searched.applyTo(settings) : plan.applyTo(settings);
+        Settings planned = isSearched ? searched.applyTo(settings) : settings;
         Settings changed = tap == null ? planned : tap.before(planned);
         Simulation<N> simulation = nemesis == null ? Simulation.among(members, ids.size(), changed, ids, factories, () -> false)
                 : Steering.simulation(members, changed, ids, factories, nemesis);
@@ -286,9 +249,6 @@ public final class Trial<T> {
         Outcome<N> outcome = simulation.run();
         Trace readable = subject.readable(outcome.trace());
         if (tap != null) tap.after(readable);
-        List<Integer> answers = IntStream.range(0, ids.size()).filter(i -> subject.isNode() && outcome.nodes().get(i) != null
-                ? subject.isLearners(outcome.nodes().get(i)) : i < members).boxed().toList();
-        simulations.add(new Simulated(planned, readable.asFarAsKept(), members, answers, plan));
         try {
             return judged(outcome, readable);
         } catch (LearnersFault fault) {

@@ -6,10 +6,7 @@ import distsys.run.Prints;
 import distsys.run.Thrown;
 import distsys.trace.Plural;
 import java.lang.reflect.Method;
-import java.util.Collections;
-import java.util.EnumSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -27,8 +24,6 @@ public final class Trials<T> {
     private static final int SMALL_LENGTH = 6;
     /** When a run has failed, no more are made after this many events: wrong answers often talk without end. */
     private static final long ENOUGH = 60_000;
-    /** A seed is tried again with hardships up to this many times; on average, half as many. */
-    private static final int ROUNDS = 2;
 
     private final Subject<T> subject;
     private final Scope scope;
@@ -36,7 +31,6 @@ public final class Trials<T> {
     private final Map<Object, Object> shared;
     private final Prints prints;
     private final Told only;
-    private final Set<Hardship> despite = EnumSet.noneOf(Hardship.class);
     private String printed = "";
     private final Map<String, Integer> coverage = new TreeMap<>();
     private final StringBuilder outcomes = new StringBuilder();
@@ -72,12 +66,10 @@ public final class Trials<T> {
      * @param only   the run to make, and no other; null for all of the scope
      */
     Trials(Exercise exercise, Method property, Subject<T> subject, Scope scope, Map<Object, Object> shared, Prints prints, Told only) {
-        if (!scope.isOfStage()) Collections.addAll(despite, property.getAnnotation(Property.class).despite());
         this.only = only;
         this.prints = prints;
         // A stage or a single run has as many steps as the whole visible check.
-        long allowed = exercise.steps(scope.isOfStage() || only != null ? exercise.visible() : scope);
-        steps = despite.isEmpty() ? allowed : allowed * (1 + ROUNDS);
+        steps = exercise.steps(scope.isOfStage() || only != null ? exercise.visible() : scope);
         faultSearch = SearchCheck.of(exercise, property.getName(), scope);
         this.subject = subject;
         this.shared = shared;
@@ -118,8 +110,7 @@ public final class Trials<T> {
      *
      * <p>Use it for states that even the {@link Search} seldom reaches, such as two candidates of one term, and only for safety properties.
      * Given a nemesis, {@code trial.run} lets it choose each fault and {@linkplain distsys.run.sim.Steering#holdTimers hold timers back}.
-     * Lab 46's {@code Plots} do that, and assume nothing about an answer's messages. {@code DenseFaults} draws a plan beforehand instead,
-     * as in lesson 42.
+     * Lab 46's {@code Plots} do that, and assume nothing about an answer's messages.
      */
     public Trials<T> andThen(Consumer<Trial<T>> randomSearch) {
         search = randomSearch;
@@ -307,12 +298,6 @@ public final class Trials<T> {
         var trial = new Trial<>(subject, shared, coverage, run.seed(), run.size(), run.length(), shown).through(tap).excusing(excusesUnwritten);
         Error error = attempt(property, trial);
         failedInFaultSearch = trial.hasFailedInSearch();
-        int rounds = despite.isEmpty() || property == once ? 0 : Math.floorMod(Keyed.mix(run.seed()), ROUNDS + 1);
-        for (int round = 0; round < rounds && error == null; round++) {
-            trial = trial.harder(despite, round);
-            if (trial == null) break;
-            error = attempt(property, trial);
-        }
         return error;
     }
 
@@ -323,7 +308,7 @@ public final class Trials<T> {
             property.accept(trial);
             return subject.isNode() ? shared(null) : null;
         } catch (Violation broken) {
-            return shared(trial.explained(broken));
+            return shared(broken);
         } catch (LearnersFault fault) {
             return isHopeless(fault) ? fault : shared(fault);
         } finally {
