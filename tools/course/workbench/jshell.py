@@ -1,9 +1,9 @@
 """./course jshell: the library of the notebooks in a plain JShell."""
 
-import argparse
 import os
 
 from ..base.cli_parser import Parser
+from ..base.failure import WRONG_USE, Failure
 from ..base.paths import ENGINE
 from ..base.process import without_java_options
 from ..base.say import progress
@@ -12,15 +12,9 @@ from ..install import jdk, kernel
 IMPORTS = ENGINE / "src/main/resources/distsys/run/imports.jsh"
 
 
-def script(name: str) -> str:
-    if name != "-" and (os.path.isdir(name) or not os.path.exists(name)):
-        raise argparse.ArgumentTypeError(f"there is no file {name}")
-    return name
-
-
 def parser() -> Parser:
     parser = Parser("jshell", "a plain JShell with the course's library, its imports and its step counter")
-    parser.add_argument("files", nargs="*", metavar="FILE", type=script, help="scripts to run first; - reads the standard input")
+    parser.add_argument("files", nargs="*", metavar="FILE", help="scripts to run first; - reads the standard input")
     parser.epilog = ("Scripts run as a notebook's cells do, and may also use /open FILE and /exit CODE. The first error ends the command "
                      "with exit code 1. Unless a script says /exit, you can then type more, with only these two commands.")
     return parser
@@ -28,6 +22,9 @@ def parser() -> Parser:
 
 def main(arguments: list[str]) -> int:
     options = parser().parse_args(arguments)
+    for name in options.files:
+        if name != "-" and (os.path.isdir(name) or not os.path.exists(name)):
+            raise Failure(f"jshell: there is no file {name}.", WRONG_USE)
     if options.files:
         from . import script_runner  # needs the private environment, which the parser does not
         return script_runner.run(options.files)
