@@ -826,7 +826,7 @@ attemptsChart(0, 0.1, 0.2, 0.3, 0.4)        // the share of messages that are lo
 // holds 4, set it to 0" (the numbers are random). The key holds 3, so the node rightly refuses.
 
 // %%
-var shortTest = kvTest.nodes(1).requests(4).seed(3).run();
+var shortTest = kvTest.nodes(1).rate(5).requests(4).seed(3).run();
 view(shortTest.trace()).title("Clients, their node and the service behind it")
         .subtitle("n0 runs Hasty; lin-kv is the service that holds its keys")
         .label("Write", "write {value}").label("WriteOk", "ok")

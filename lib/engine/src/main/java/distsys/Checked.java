@@ -17,6 +17,7 @@ public final class Checked implements Shown {
 
     private final Judgement judgement;
     private final Timeline picture;
+    private boolean wasRead;
 
     private Checked(Judgement judgement, Timeline picture) {
         this.judgement = judgement;
@@ -30,26 +31,32 @@ public final class Checked implements Shown {
 
     /** A violation stands without the replies that are in doubt, but a pass does not: one of them could be wrong. */
     Checked unlessInDoubt(String model, History history) {
-        String doubt = passes() ? ClientCalls.doubt(history) : "";
+        String doubt = judgement.verdict() == Verdict.PASS ? ClientCalls.doubt(history) : "";
         if (doubt.isEmpty()) return this;
         String why = "Cannot tell whether the history is " + model + ". " + doubt;
         var type = judgement instanceof Ruling ruling ? ruling.type() : null;
         return new Checked(new Ruling(Verdict.UNKNOWN, List.of(), why, type, List.of(), null), null);
     }
 
+    /** Whether its verdict has been asked for. */
+    boolean wasRead() {
+        return wasRead;
+    }
+
     /** What the checker said. */
     public Judgement judgement() {
+        wasRead = true;
         return judgement;
     }
 
     /** Whether the model allows the history. */
     public boolean passes() {
-        return judgement.verdict() == Verdict.PASS;
+        return judgement().verdict() == Verdict.PASS;
     }
 
     /** Whether the model forbids the history. If the checker cannot tell, a history neither passes nor fails. */
     public boolean fails() {
-        return judgement.verdict() == Verdict.FAIL;
+        return judgement().verdict() == Verdict.FAIL;
     }
 
     /**

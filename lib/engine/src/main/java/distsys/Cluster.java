@@ -383,12 +383,13 @@ public final class Cluster<N extends Node<?>> {
     @SafeVarargs
     public final Cluster<N> fault(Duration at, Function<? super List<N>, ? extends Fault> fault, N... type) {
         NodesOfType<N> seen = seen(type.getClass());
-        return wanting(wanted.with(new Supervision.Aimed<>(at, (Elsewhere.Sent<List<N>, Fault>) nodes -> fault.apply(seen.among(nodes)))));
+        return wanting(wanted.with(new Supervision.Aimed<>(at, false,
+                (Elsewhere.Sent<List<N>, Fault>) nodes -> fault.apply(seen.among(nodes)))));
     }
 
     private Cluster<N> aimed(Predicate<? super N> who, Duration at, Function<Integer, Fault> fault) {
         var role = new Role(who, factories.size());
-        return wanting(wanted.with(new Supervision.Aimed<>(at, (Elsewhere.Sent<List<N>, Fault>) nodes -> {
+        return wanting(wanted.with(new Supervision.Aimed<>(at, true, (Elsewhere.Sent<List<N>, Fault>) nodes -> {
             OptionalInt chosen = role.firstAmong(IntStream.range(0, nodes.size()), nodes);
             return chosen.isEmpty() ? null : fault.apply(chosen.getAsInt());
         })));
@@ -605,6 +606,10 @@ public final class Cluster<N extends Node<?>> {
      * @throws IllegalArgumentException naming the first event that this program does not lead to
      */
     public Run<N> replay(Trace schedule) {
+        if (schedule.nodes().size() != factories.size()) {
+            throw new IllegalArgumentException("the trace has " + Plural.of(schedule.nodes().size(), "node") + ", but this cluster has "
+                    + factories.size());
+        }
         List<Fault> plan = FaultPlan.of(schedule);
         // A trace without fields does not carry its fault plan, so the faults are drawn again from the seed.
         Settings faulty = !plan.isEmpty() ? settings.withFaults(plan) : settings.states() ? settings : planned();
@@ -681,6 +686,10 @@ public final class Cluster<N extends Node<?>> {
         return new Supervision<>(List.of(), wanted.always(), List.of(), null);
     }
 
+    boolean hasClaims() {
+        return !wanted.always().isEmpty();
+    }
+
     Run<N> runQuietly(long seed) {
         return runQuietly(seed, _ -> { });
     }
@@ -688,7 +697,8 @@ public final class Cluster<N extends Node<?>> {
     Run<N> runQuietly(long seed, Consumer<Simulation<N>> ended) {
         // A sweep keeps no fields: nobody looks at a thousand scrubbers, and encoding fields is most of a small run's cost.
         Settings s = seed(seed).planned();
-        return simulate(s.withKeep(s.keep(), false), s, ended);
+        Run<N> run = simulate(s.withKeep(s.keep(), false), s, ended);
+        return run.missing(new Run.Misses(run.missedRoles(), true));
     }
 
     /**
@@ -721,7 +731,7 @@ public final class Cluster<N extends Node<?>> {
         ended.accept(simulation);
         Settings whole = told.withFaults(simulation.faults());
         return Run.of(outcome, whole, new Again(s), simulation.laterSends()).escaping(Escapes.of(simulation.escapes(), outcome.nodes()))
-                .repeatedBy(withFields -> simulate(s.withKeep(s.keep(), withFields && told.states()), told, _ -> { }));
+                .missing(new Run.Misses(simulation.missedRoles(), false)).repeatedBy(withFields -> simulate(s.withKeep(s.keep(), withFields && told.states()), told, _ -> { }));
     }
 
     private Outcome<N> outcome(Simulation<N> simulation) {

@@ -62,7 +62,7 @@ record DeferredFaults(List<Plan> plans, List<RoleSplit> roles, boolean withSplit
     <N extends Node<?>> Supervision<N> addedTo(Supervision<N> wanted, Splits splits) {
         Supervision<N> all = wanted;
         for (RoleSplit role : roles) {
-            all = all.with(new Supervision.Aimed<N>(role.times().at(),
+            all = all.with(new Supervision.Aimed<N>(role.times().at(), true,
                     nodes -> role.choose(nodes, splits)));
         }
         return all;

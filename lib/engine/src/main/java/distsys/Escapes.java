@@ -5,7 +5,6 @@ import distsys.model.Node;
 import distsys.platform.Platform;
 import distsys.run.sim.ThreadWatch.Escape;
 import distsys.run.world.Inspector;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,15 +57,25 @@ final class Escapes {
     List<String> sentences() {
         var byPlace = new LinkedHashMap<String, String>();
         threads.forEach(escape -> byPlace.putIfAbsent(escape.place(), escape.toString()));
-        var realTime = new ArrayList<String>();
         for (Class<?> type : classes()) {
             BY_PLACE.get(type).keySet().forEach(place -> byPlace.putIfAbsent(place,
                     "an earlier run of the same node class created a thread in " + place
                             + ". If it belongs to a static pool, this run may have used it too."));
-            realTime.addAll(Inspector.realTimeIn(type));
         }
         // The run itself names a thread's place better than a reading of the code does.
-        return byPlace.isEmpty() ? realTime : List.copyOf(byPlace.values());
+        if (!byPlace.isEmpty()) return List.copyOf(byPlace.values());
+        return Inspector.realTimeAmong(calls());
+    }
+
+    /** The same, or else the unseeded draws, which make a run real but not repeatable. */
+    List<String> withUnseededDraws() {
+        List<String> escaped = sentences();
+        return escaped.isEmpty() ? calls().stream().map(Inspector.Call::sentence).toList() : escaped;
+    }
+
+    private List<Inspector.Call> calls() {
+        return nodes.stream().filter(Objects::nonNull)
+                .flatMap(node -> Inspector.callsOf(node).stream()).distinct().toList();
     }
 
     private List<? extends Class<?>> classes() {

@@ -494,15 +494,15 @@ public final class Exploration<N extends Node<?>> implements Shown {
      * This exploration, if it has no error and every claim holds.
      *
      * @throws Run.NodeFailure if it has an error or a claim fails, with the shortest run that shows it; or if a claim is not known.
-     *                         Without claims, it throws if the budget has ended the search
+     *                         Without claims, it throws if the budget has ended the search, or if the code uses real time
      */
     public Exploration<N> orThrow() {
         Explored.Failure error = explored().failure();
         if (error != null) throw withView(new Run.NodeFailure(error.sentence() + shortest(error.trace()), error.cause()));
         Finding fails = first(Finding.Verdict.FAILS), open = first(Finding.Verdict.OPEN);
         if (fails != null) throw new Run.NodeFailure(line(fails) + shortest(fails.trace()), null);
-        if (open == null && explored().findings().isEmpty() && !isExhaustive() && scope().depth() == Scope.ANY && program.within() == null) {
-            throw new Run.NodeFailure("Cannot tell whether a handler can fail: " + explored().stopped() + ".", null);
+        if (explored().findings().isEmpty() && !explored().doubt().isEmpty()) {
+            throw new Run.NodeFailure("Cannot tell whether a handler can fail: " + explored().doubt() + ".", null);
         }
         if (open == null) return this;
         throw new Run.NodeFailure(line(open) + " Explore further, or accept a partial search by asking hasViolation() instead.", null);

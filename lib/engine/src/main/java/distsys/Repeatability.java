@@ -27,14 +27,17 @@ public final class Repeatability implements Shown {
     private static final int CONTEXT = 80;
 
     /** Two runs of one seed. {@code difference} is null if they are equal. */
-    record Pair(long seed, String difference, List<String> escapes) {}
+    record Pair(long seed, String difference, List<String> escapes, String failure) {}
 
     private final int seeds;
     private final List<Pair> differing;
     private final List<String> warnings;
+    /** The first seed on which a claim is violated; null if there is none. */
+    private final Pair violating;
 
     Repeatability(List<Pair> pairs) {
         seeds = pairs.size();
+        violating = pairs.stream().filter(pair -> !pair.failure.isEmpty()).findFirst().orElse(null);
         differing = pairs.stream().filter(pair -> pair.difference != null).toList();
         warnings = pairs.stream().map(Pair::escapes).filter(some -> !some.isEmpty()).findFirst().orElse(List.of());
     }
@@ -46,7 +49,8 @@ public final class Repeatability implements Shown {
         if (isSame) ended.getFirst().requireKnownContent();
         if (isSame && !first.isViolation()) first.unlessFailed();           // a run that broke off early proves little
         List<String> escapes = first.escapes().sentences();
-        return new Pair(seed, isSame ? null : difference(first, second), escapes.isEmpty() ? second.escapes().sentences() : escapes);
+        if (escapes.isEmpty()) escapes = isSame ? second.escapes().withUnseededDraws() : second.escapes().sentences();
+        return new Pair(seed, isSame ? null : difference(first, second), escapes, first.failure());
     }
 
     private static String difference(Run<?> first, Run<?> second) {
@@ -85,27 +89,29 @@ public final class Repeatability implements Shown {
 
     /**
      * Why equal runs would prove nothing: one sentence for each place where a constructor or handler created a thread, even inside a jar,
-     * or else where a node's own code uses real time. Threads that take turns through {@link distsys.model.Lifecycle#handOver} don't count.
+     * or else where a node's own code uses real time or unseeded random numbers.
+     * Threads that take turns through {@link distsys.model.Lifecycle#handOver} don't count.
      *
      * <p>It misses work for a thread that already exists. A static pool, or the JDK's scheduler behind {@code orTimeout}, is noticed only
      * if a run of the same {@link distsys.hosting.HostNode} class has created its thread.
      *
      * <p>It also misses threads that don't inherit thread-locals, such as the common pool's workers behind {@code supplyAsync} and parallel
-     * streams. If one of those uses the node during the run, the run fails. Nor does it see the threads that a client script or
-     * {@code stop(…)} creates, or any in live runs and the explorer.
+     * streams. If one of those uses the node during the run, the run fails. Nor does it see the threads that {@code stop(…)} creates,
+     * or any in live runs.
      */
     public List<String> warnings() {
         return warnings;
     }
 
     /**
-     * This result, if it {@linkplain #passes passes}.
+     * This result, if it {@linkplain #passes passes} and no claim of the cluster is violated.
      *
      * @throws Run.NodeFailure with the first seed that does not repeat, and both versions of the first event that differs; or with
      *                         "Cannot tell"
      */
     public Repeatability orThrow() {
         if (!passes()) throw new Run.NodeFailure(text(), null);
+        if (violating != null) throw new Run.NodeFailure(violating.seed, violating.failure, null);
         return this;
     }
 

@@ -67,6 +67,13 @@ public final class Run<N extends Node<?>> implements Shown {
         Run<N> run(boolean withFields);
     }
 
+    /**
+     * When faults by role found no node to strike.
+     *
+     * @param areExcused in a sweep, where another seed may have such a node
+     */
+    record Misses(List<Duration> times, boolean areExcused) {}
+
     private final Outcome<N> outcome;
     private final Settings settings;
     /** Null if the run cannot be repeated with other faults. */
@@ -76,9 +83,12 @@ public final class Run<N extends Node<?>> implements Shown {
     /** Null for a live run. */
     private final Repeat<N> repeat;
     private final Escapes escapes;
+    private final Misses misses;
     private Causality causality;
 
-    private Run(Outcome<N> outcome, Settings settings, Source<N> source, Map<String, Long> laterSends, Repeat<N> repeat, Escapes escapes) {
+    private Run(Outcome<N> outcome, Settings settings, Source<N> source, Map<String, Long> laterSends, Repeat<N> repeat, Escapes escapes,
+                Misses misses) {
+        this.misses = misses;
         this.escapes = escapes;
         this.repeat = repeat;
         this.outcome = outcome;
@@ -96,15 +106,27 @@ public final class Run<N extends Node<?>> implements Shown {
     }
 
     static <N extends Node<?>> Run<N> of(Outcome<N> outcome, Settings settings, Source<N> source, Map<String, Long> laterSends) {
-        return new Run<>(outcome, settings, source, laterSends, null, Escapes.NONE);
+        return new Run<>(outcome, settings, source, laterSends, null, Escapes.NONE, new Misses(List.of(), false));
     }
 
     Run<N> repeatedBy(Repeat<N> how) {
-        return new Run<>(outcome, settings, source, laterSends, how, escapes);
+        return new Run<>(outcome, settings, source, laterSends, how, escapes, misses);
     }
 
     Run<N> escaping(Escapes seen) {
-        return new Run<>(outcome, settings, source, laterSends, repeat, seen);
+        return new Run<>(outcome, settings, source, laterSends, repeat, seen, misses);
+    }
+
+    Run<N> missing(Misses roles) {
+        return new Run<>(outcome, settings, source, laterSends, repeat, escapes, roles);
+    }
+
+    List<Duration> missedRoles() {
+        return misses.times;
+    }
+
+    static String missedRole(Duration at) {
+        return "Cannot tell: the fault at " + Times.text(at) + " never struck, because no running node had its role then.";
     }
 
     Escapes escapes() {
@@ -128,7 +150,7 @@ public final class Run<N extends Node<?>> implements Shown {
 
     /** The same run, of whose nodes only the first {@code n} are to be looked at: those behind are no nodes of the program. */
     Run<N> first(int n, Source<N> repeating) {
-        return new Run<>(outcome.with(trace(), nodes().subList(0, n)), settings, repeating, laterSends, repeat, escapes);
+        return new Run<>(outcome.with(trace(), nodes().subList(0, n)), settings, repeating, laterSends, repeat, escapes, misses);
     }
 
     /**
@@ -484,9 +506,10 @@ public final class Run<N extends Node<?>> implements Shown {
      * {@link distsys.hosting.Operations}. Example: {@code check(run.history(), linearizable(register()))}
      *
      * @throws IllegalArgumentException if no call was recorded, or an operation has a value whose content cannot be read
+     * @throws NodeFailure              if a handler has failed
      */
     public History history() {
-        return ClientCalls.of(trace(), Set.of(), scripts());
+        return history(new Class<?>[0]);
     }
 
     /**
@@ -494,6 +517,7 @@ public final class Run<N extends Node<?>> implements Shown {
      * {@code run.history(Refused.class)}
      */
     public History history(Class<?>... refusals) {
+        if (!isViolation()) unlessFailed();             // the calls up to the failure would pass for the whole history
         return ClientCalls.of(trace(), Arrays.stream(refusals).map(Canon::name).collect(Collectors.toSet()), scripts());
     }
 
@@ -609,8 +633,8 @@ public final class Run<N extends Node<?>> implements Shown {
     /**
      * This run, if it has not failed and all of it was looked at. Example: {@code run.orThrow()}
      *
-     * @throws NodeFailure with its failure; or with "Cannot tell" if the default budget of events has cut it short, or if a node uses a
-     *                     thread or real time. To accept such a run, ask {@link #failed} instead
+     * @throws NodeFailure with its failure; or with "Cannot tell" if the default budget of events has cut it short, a fault by role never
+     *                     struck, or a node uses a thread or real time. To accept such a run, ask {@link #failed} instead
      */
     public Run<N> orThrow() {
         String doubt = unlessFailed().doubt();
@@ -620,9 +644,19 @@ public final class Run<N extends Node<?>> implements Shown {
 
     /** Why a run without a failure cannot vouch for its claims; empty if it can. */
     private String doubt() {
-        if (!isCutShort() || settings.hasOwnBudget()) return escapes.doubt();
+        if (!misses.areExcused && !misses.times.isEmpty()) return missedRole(misses.times.getFirst());
+        if (!hasEndedUnasked()) return escapes.doubt();
         return String.format(Locale.ROOT, "Cannot tell: the run was cut short at %s, by the default budget of %,d events. Choose its end "
                 + "with until(…) or events(n).", Times.text(outcome.end()), settings.events());
+    }
+
+    private boolean hasEndedUnasked() {
+        return isCutShort() && !settings.hasOwnBudget();
+    }
+
+    /** Throws if the default budget of events has ended this run. */
+    void unlessCutShort() {
+        if (hasEndedUnasked()) throw new NodeFailure(seed(), doubt(), null);
     }
 
     /** This run, or its failure as an exception. */

@@ -218,27 +218,34 @@ public final class Sweep<N extends Node<?>> {
      * @throws Run.NodeFailure naming the first seed that does not
      */
     public Sweep<N> orThrow() {
-        results((Elsewhere.Sent<Run<N>, Long>) run -> run.orThrow().seed());
+        return unlessAllMissed(results((Elsewhere.Sent<Run<N>, List<Duration>>) run -> run.orThrow().missedRoles()));
+    }
+
+    /** A fault by role may find nobody on some seeds, but if it never strikes, nothing has tested it. */
+    private Sweep<N> unlessAllMissed(List<List<Duration>> missedBySeed) {
+        for (Duration at : missedBySeed.getFirst()) {
+            if (missedBySeed.stream().allMatch(missed -> missed.contains(at))) throw new Run.NodeFailure(Run.missedRole(at), null);
+        }
         return this;
     }
 
     /**
-     * This sweep, if no run fails and {@code test} throws for none. Example: {@code cluster(3, Chatter::new).seeds(1, 1_000).orThrow(r ->
+     * This sweep, if no run fails, and {@code test} neither throws nor ignores a {@link Lab#check} that does not pass. Example:
+     * {@code cluster(3, Chatter::new).seeds(1, 1_000).orThrow(r ->
      * check(r.history(), linearizable(register())).orThrow())}
      *
      * @throws Run.NodeFailure naming the first seed that fails
      */
     public Sweep<N> orThrow(Consumer<Run<N>> test) {
-        results((Elsewhere.Sent<Run<N>, Long>) run -> {
+        return unlessAllMissed(results((Elsewhere.Sent<Run<N>, List<Duration>>) run -> {
             run.orThrow();
             try {
-                test.accept(run);
+                UnreadChecks.enforceIn(() -> test.accept(run));
             } catch (RuntimeException | AssertionError e) {
                 throw new Run.NodeFailure(run.seed(), String.valueOf(Objects.requireNonNullElse(e.getMessage(), e)), e);
             }
-            return run.seed();
-        });
-        return this;
+            return run.missedRoles();
+        }));
     }
 
     /**
@@ -285,7 +292,8 @@ public final class Sweep<N extends Node<?>> {
      * {@code f} of every run, by seed. Example: {@code cluster(3, Chatter::new).seeds(1, 1_000).map(r -> r.sent())}
      *
      * @throws Run.NodeFailure if a node fails, unless the sweep is {@link #includingFailures}. It names the first such seed, and says
-     *                         how many of the first 1,000 runs fail
+     *                         how many of the first 1,000 runs fail. It also throws if the default budget of events ends a run
+     *                         that has claims
      */
     public <T> List<T> map(Function<Run<N>, T> f) {
         try {
@@ -363,6 +371,7 @@ public final class Sweep<N extends Node<?>> {
         return seed -> {
             Run<N> run = cluster.runQuietly(seed);
             if (!includesFailures && !run.isViolation()) run.unlessFailed();
+            if (!includesFailures && cluster.hasClaims()) run.unlessCutShort();
             return f.apply(run);
         };
     }

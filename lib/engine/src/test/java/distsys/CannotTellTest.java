@@ -4,6 +4,7 @@ import static distsys.Lab.check;
 import static distsys.Lab.cluster;
 import static distsys.Lab.explore;
 import static distsys.Lab.linearizable;
+import static distsys.Lab.ms;
 import static distsys.Lab.register;
 import static distsys.Lab.seconds;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -15,7 +16,12 @@ import distsys.model.NodeId;
 import distsys.run.FaultModel;
 import distsys.run.FaultModel.Failure;
 import distsys.trace.History;
+import distsys.trace.Trace;
 import example.Uncontrolled;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -38,6 +44,51 @@ class CannotTellTest {
         @Override protected void receive(NodeId from, Object message) {}
     }
 
+    static final class Coin extends Node<Object> {
+        int side;
+
+        @Override protected void start() {
+            side = random().nextInt(2);
+        }
+
+        @Override protected void receive(NodeId from, Object message) {}
+    }
+
+    static final class Timed extends Node<String> {
+        final boolean remembers;
+        long millis;
+
+        Timed(boolean remembers) {
+            this.remembers = remembers;
+        }
+
+        @Override protected void start() {
+            Duration timeout = random().delay(ms(150), ms(300));
+            after(timeout, "timeout");
+            if (remembers) millis = timeout.toMillis();
+        }
+
+        @Override protected void receive(NodeId from, String timeout) {}
+    }
+
+    record Write(int value) {}
+
+    record Read() {}
+
+    record Ok() {}
+
+    record Value(Integer value) {}
+
+    static final class Forgetful extends Node<Object> {
+        @Override protected void receive(NodeId from, Object request) {
+            send(from, switch (request) {
+                case Write _ -> new Ok();
+                case Read _ -> new Value(null);
+                default -> throw new IllegalArgumentException("not understood");
+            });
+        }
+    }
+
     private static void assertRefuses(String words, Executable verdict) {
         String message = assertThrows(Run.NodeFailure.class, verdict).getMessage();
         assertTrue(message.contains(words), message);
@@ -49,6 +100,7 @@ class CannotTellTest {
         assertFalse(run.failed());
         assertTrue(run.text().contains("Cannot tell"), run::text);
         assertRefuses("by the default budget of 1,000,000 events", run::orThrow);
+        assertRefuses("default budget", () -> endless.seeds(1, 1).count("fails", Run::failed));
         endless.events(100).run().orThrow();
         endless.run(seconds(1)).orThrow();
     }
@@ -65,8 +117,87 @@ class CannotTellTest {
                 .always("valid", s -> !s.node(0).hasExpired)::orThrow);
     }
 
+    @Test void aNodeThatIsGivenTheWallClock() {
+        Clock system = Clock.systemUTC();
+        Clock fixed = Clock.fixed(Instant.EPOCH, ZoneOffset.UTC);
+        assertRefuses("holds the system clock",
+                cluster(1, () -> new Uncontrolled.Punctual(system)).run()::orThrow);
+        cluster(1, () -> new Uncontrolled.Punctual(fixed)).run().orThrow();
+    }
+
+    @Test void aFaultWhoseRoleNobodyHas() {
+        var never = cluster(1, Coin::new).crash(coin -> coin.side > 1, ms(1));
+        assertRefuses("the fault at 1 ms never struck", never.run()::orThrow);
+        assertRefuses("the fault at 1 ms never struck", never.seeds(1, 20)::orThrow);
+        assertRefuses("never struck", () -> never.seeds(1, 20).orThrow(Run::orThrow));
+        Sweep<Coin> sometimes = cluster(1, Coin::new).crash(coin -> coin.side == 1, ms(1))
+                .seeds(1, 20);
+        assertTrue(sometimes.count("spared", run -> run.faults().isEmpty()).hits() > 0);
+        sometimes.orThrow().orThrow(Run::orThrow);
+    }
+
+    @Test void aRepeatableViolation() {
+        assertRefuses("no longer holds",
+                cluster(1, Idle::new).always("no", _ -> false).seeds(1, 2).repeatable()::orThrow);
+    }
+
+    @Test void aCheckThatASweepIgnores() {
+        var stale = cluster(1, Forgetful::new).client("c", c -> {
+            c.call(c.node(0), new Write(1), seconds(1));
+            c.call(c.node(0), new Read(), seconds(1));
+        }).seeds(1, 2);
+        assertRefuses("Not linearizable",
+                () -> stale.orThrow(run -> check(run.history(), linearizable(register()))));
+        stale.orThrow(run -> assertTrue(check(run.history(), linearizable(register())).fails()));
+    }
+
+    @Test void theHistoryOfARunThatBrokeOff() {
+        Run<?> run = cluster(1, Forgetful::new).client("c", c -> {
+            c.call(c.node(0), new Write(1), seconds(1));
+            c.call(c.node(0), "nonsense", seconds(1));
+        }).run();
+        assertRefuses("not understood", run::history);
+    }
+
+    @Test void aTraceOfFewerNodes() {
+        Trace two = cluster(2, Idle::new).run().trace();
+        assertThrows(IllegalArgumentException.class, () -> cluster(3, Idle::new).replay(two));
+    }
+
+    @Test void anExploredDelayThatIsMoreThanATimeout() {
+        assertRefuses("random().delay", explore(1, () -> new Timed(true))
+                .always("short", s -> s.node(0).millis < 280)::orThrow);
+        explore(1, () -> new Timed(false)).always("short", s -> s.node(0).millis < 280).orThrow();
+    }
+
+    @Test void shrinkingKeepsTheNodesThatAClaimNeeds() {
+        Run<Coin> shrunk = cluster(3, Coin::new).always("side", nodes -> nodes.get(1).side < 2)
+                .shrink(_ -> true);
+        assertFalse(shrunk.failed(), shrunk::failure);
+    }
+
+    @Test void aScriptThatReadsTheWallClock() {
+        String call = "calls System.nanoTime";
+        assertRefuses(call, cluster(1, Idle::new).client("c", Uncontrolled::impatient).run()::orThrow);
+        assertRefuses(call, explore(1, Idle::new).client("c", Uncontrolled::impatient)::orThrow);
+        cluster(1, Idle::new).client("c", Uncontrolled.patient()).run().orThrow();
+        explore(1, Idle::new).client("c", Uncontrolled.patient()).orThrow();
+    }
+
+    @Test void anExploredStartThatChangesAStaticField() {
+        assertRefuses("starts` is static", explore(1, Uncontrolled.Census::new)::orThrow);
+    }
+
+    @Test void anExplorationInWhichNobodySends() {
+        assertRefuses("never sends or gets a message",
+                explore(2, Idle::new).always("fine", _ -> true)::orThrow);
+        explore(1, Idle::new).always("fine", _ -> true).orThrow();
+    }
+
     @Test void anUnseededDrawIsARealRunButNoProof() {
         cluster(1, Uncontrolled.Gambler::new).run().orThrow();
+        assertRefuses("calls Math.random",
+                cluster(1, Uncontrolled.Gambler::new).seeds(1, 2).repeatable()::orThrow);
         assertRefuses("calls Math.random", explore(1, Uncontrolled.Gambler::new)
                 .always("wins", s -> !s.node(0).hasLost)::orThrow);
     }
@@ -78,6 +209,8 @@ class CannotTellTest {
 
     @Test void anExplorationWithoutClaimsThatItsBudgetEnds() {
         assertRefuses("Cannot tell", explore(2, Counter::new).budget(50)::orThrow);
+        assertRefuses("Cannot tell", explore(2, Counter::new).depth(99).budget(50)::orThrow);
+        assertRefuses("Cannot tell", explore(2, Counter::new).within(_ -> true).budget(50)::orThrow);
         explore(2, Counter::new).depth(5).orThrow();
     }
 
@@ -93,6 +226,14 @@ class CannotTellTest {
         assertRefuses("send each other no message",
                 silent.within(FaultModel.among(2).only(Failure.LOSS))::orThrow);
         silent.orThrow();
+    }
+
+    @Test void aHistoryOfTimeouts() {
+        History history = cluster(1, Idle::new)
+                .client("c", c -> c.call(c.node(0), new Write(1), seconds(9)))
+                .run(seconds(1)).history();
+        assertRefuses("None of its operations succeeded",
+                check(history, linearizable(register()))::orThrow);
     }
 
     @Test void anEmptyHistory() {

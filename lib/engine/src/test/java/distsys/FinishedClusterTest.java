@@ -64,6 +64,15 @@ class FinishedClusterTest {
                 .with(1, Visitor::new).with(1, Heir::new).run().failed());
     }
 
+    @Test void aClaimThatCannotSeeARelatedNodeIsRefused() {
+        var early = cluster(2, Deputy::new).always("one leader", nodes -> hasOneLeader(nodes));
+        for (Cluster<?> more : List.of(early.with(1, Boss::new), early.with(1, Heir::new))) {
+            String message = assertThrows(RuntimeException.class, () -> more.run().orThrow())
+                    .getMessage();
+            assertTrue(message.contains("move it after with(…)"), message);
+        }
+    }
+
     @Test void aClaimAboutAnyNodeSeesThemAll() {
         Cluster<Node<?>> any = cluster(2, Boss::new);
         assertTrue(any.always("no visitor", all -> all.stream().noneMatch(Visitor.class::isInstance))

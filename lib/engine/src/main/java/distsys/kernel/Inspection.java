@@ -63,6 +63,16 @@ final class Inspection {
             }
             return List.copyOf(inspection.uncontrolled.values());
         }
+
+        @Override protected List<Call> calls(Class<?> type, String method) {
+            var inspection = new Inspection(type);
+            try {
+                inspection.readFrom(method);
+            } catch (IOException | RuntimeException | LinkageError unreadable) {
+                // what was found up to there still counts
+            }
+            return List.copyOf(inspection.uncontrolled.values());
+        }
     }
 
     private static final Map<String, Object> SALTED = Map.of("java/util/Set", Set.of(1, 2), "java/util/Map", Map.of(1, 1, 2, 2));
@@ -107,6 +117,15 @@ final class Inspection {
                 if (Order.unstable(field.get(node)) != null) samples.put(type.getName() + "." + field.getName(), field.get(node));
             }
         }
+        readReached();
+    }
+
+    private void readFrom(String name) throws IOException {
+        for (MethodModel method : methods(start)) if (method.methodName().equalsString(name)) reach(start, method);
+        readReached();
+    }
+
+    private void readReached() throws IOException {
         for (int known = -1; known < samples.size(); ) {                    // a method may be read before the one that gives it a sample
             known = samples.size();
             for (int i = 0; i < reached.size(); i++) new Reading(reached.get(i)).read();

@@ -139,6 +139,7 @@ public final class Script extends Node<Object> implements AutoCloseable {
 
     /** An engine throws if the node crashes in this call. That goes to the engine's own thread, and the script stays here for good. */
     private void act(Runnable call) {
+        if (waits == 0) ScriptCode.locate(this, Script.class, "body");
         try {
             call.run();
         } catch (Error error) {

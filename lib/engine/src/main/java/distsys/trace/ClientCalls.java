@@ -165,9 +165,15 @@ public final class ClientCalls {
         return history;
     }
 
-    /** Which call of this history could not be paired with a reply, and what to do about it; empty if there is none. */
+    /** Why this history cannot pass a check, such as a call that could not be paired with a reply; empty if it can. */
     public static String doubt(History history) {
         if (history.size() == 0) return "It has no operations, so nothing was checked.";
+        String unpaired = unpaired(history);
+        return !unpaired.isEmpty() || history.operations().stream().anyMatch(Operation::isOk) ? unpaired
+                : "None of its operations succeeded, so nothing was checked.";
+    }
+
+    private static String unpaired(History history) {
         return history.operations().stream().filter(o -> o.isPending() && AMBIGUOUS.equals(o.output())).findFirst()
                 .map(o -> "The run does not show which reply answers " + o.process() + "'s " + o.f() + " (operation " + o.index()
                         + "). To settle it, " + NUMBERING + ", and send them with client.ask(…).").orElse("");

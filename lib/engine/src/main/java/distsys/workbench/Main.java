@@ -265,6 +265,7 @@ public final class Main {
     }
 
     private static void reportNumbers(Examination run) {
+        if (run.number("stats", "count") == 0) return;
         System.out.printf(Locale.ROOT, "%.0f requests, %.2f %% of them ok; %.2f messages a request between servers%n", run.number("stats", "count"),
                 100 * run.number("availability", "ok-fraction"), run.number("net", "servers", "msgs-per-op"));
         double median = run.number("workload", "stable-latencies", "0.5");
@@ -354,7 +355,8 @@ public final class Main {
         List<String> nemesis = new ArrayList<>();
         for (String name : option("nemesis", "").split("[,\\s]+")) if (!name.isEmpty() && !name.equals("none")) nemesis.add(name);
         double rate = option("rate", "").equals("max") ? Options.AS_FAST_AS_ANSWERS_COME : decimal("rate", o.rate());
-        return withLatency(o, isVirtual).withRate(rate).withTime(duration("time-limit", o.time().toSeconds(), 1e9))
+        if (!option("rate", "").isEmpty()) o = o.withRate(rate);
+        return withLatency(o, isVirtual).withTime(duration("time-limit", o.time().toSeconds(), 1e9))
                 .withConcurrency(clients(o.nodes())).withTopology(option("topology", o.topology()))
                 .withNemesis(nemesis, duration("nemesis-interval", o.interval().toSeconds(), 1e9), Nemesis.Rhythm.RANDOM)
                 .withAvailability(availability()).withModels(option("consistency-models", o.models()))

@@ -125,7 +125,7 @@ class DiskValuesTest {
         final String name = "a";
     }
 
-    @Test void whatCannotChangeIsRefused() {
+    @Test void whatCannotChangeIsShared() {
         var fixed = new Pair(List.of(new Token(), UUID.fromString("0-0-0-0-1")), Map.of("a", Set.of(1)));
         assertSame(fixed, throughDisk(fixed));
         Pair mixed = throughDisk(new Pair(fixed, new ArrayList<>()));
@@ -398,6 +398,8 @@ class DiskValuesTest {
         log.set(1, "changed");
         assertEquals(List.of("b"), copy.left());
         throughDisk(new Pair(Collections.unmodifiableList(new ArrayList<>(log)), log));
+        throughDisk(new Pair(Collections.singletonList("a"), log));
+        throughDisk(new Pair(new TreeMap<>(Map.of("a", 1)).keySet(), new TreeSet<>(log)));
         throughDisk(new Pair(new TreeSet<>(log), new TreeSet<>(log)));
     }
 

@@ -2,6 +2,7 @@ package distsys.judge.check;
 
 import distsys.trace.History;
 import distsys.trace.Operation;
+import distsys.trace.Plural;
 import distsys.trace.type.DataType;
 import distsys.trace.type.KeyValue;
 import distsys.trace.type.Queue;
@@ -62,8 +63,8 @@ public final class Linearizable implements Checker {
         Part found = parts.judge(this::judge);
         return switch (found.verdict()) {
             case FAIL -> Reason.toldOf(history, explained(found));
-            case PASS -> Ruling.pass(String.format(Locale.ROOT, "Linearizable: %,d operations of %,d processes.", history.size(),
-                    history.byProcess().size()), type);
+            case PASS -> Ruling.pass("Linearizable: " + Plural.of(history.size(), "operation") + " of "
+                    + Plural.of(history.byProcess().size(), "process") + ".", type);
             case UNKNOWN -> Ruling.unknown(parts.known(), type);
         };
     }

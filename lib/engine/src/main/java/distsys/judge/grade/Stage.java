@@ -52,8 +52,8 @@ public @interface Stage {
 
     /**
      * The properties with points that this stage completes, besides those in {@link #checks}. For
-     * all of these, a later stage's method that is not written yet counts as doing nothing. So name
-     * none that such a method could pass by doing nothing.
+     * all of these, a method that is not written yet counts as doing nothing. So name none that an
+     * unwritten method could pass by doing nothing.
      */
     String[] finishes() default {};
 

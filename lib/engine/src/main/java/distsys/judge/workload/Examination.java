@@ -75,6 +75,7 @@ public final class Examination {
         workload.putAll(findings.fields());
         results.put("workload", workload);
         if (!wasCutShort() && delay() < LATE) silentNodes();
+        if (verdict == Verdict.PASS) unaskedNodes();
         if (verdict == Verdict.PASS) {
             missingFaults();
             overlap();
@@ -197,15 +198,25 @@ public final class Examination {
         return load.workload.mayRefuse(withoutFault, load) ? "each refusal may be correct" : "";
     }
 
+    /** Each client keeps to one node, and a workload with final reads promises something of every node. */
+    private void unaskedNodes() {
+        int clients = load.options.clients(), nodes = load.options.nodes();
+        if (!load.workload.hasLast() || clients >= nodes) return;
+        trouble(Verdict.UNKNOWN, "only " + clients + " of the " + nodes + " nodes had a client, so the final state of the others is not "
+                + "known. Try --concurrency 1n.");
+    }
+
     /** Names the faults that were asked for and never made. */
     private void missingFaults() {
         var missing = new LinkedHashSet<>(load.options.nemesis());
         for (Fault f : faults) {
+            if (Nemesis.killsAtOnce(f)) continue;
             if (load.hasBegun() && f.at().toNanos() < load.end() - load.began()) missing.remove(Nemesis.name(f));
         }
         if (missing.isEmpty()) return;
         String why = load.options.nodes() == 1 && missing.equals(Set.of("partition")) ? ": one node cannot be cut off from others"
                 : load.options.rhythm() == Nemesis.Rhythm.STEADY ? ": calm comes first, for " + Times.text(load.options.interval())
+                : faults.stream().anyMatch(Nemesis::killsAtOnce) ? ", except before the nodes had any state: try a longer run"
                 : ": try a longer run";
         trouble(Verdict.UNKNOWN, "there was no " + String.join(" and no ", missing) + ", which was asked for" + why);
     }

@@ -60,7 +60,8 @@ public final class InTheSimulator {
             classes.add(node.getClass());
             return node;
         }));
-        classes.stream().flatMap(type -> Inspector.realTimeIn(type).stream()).findFirst().ifPresent(run::doubt);
+        classes.stream().flatMap(type -> Inspector.realTimeAmong(Inspector.callsIn(type)).stream()).findFirst()
+                .ifPresent(run::doubt);
         return run;
     }
 

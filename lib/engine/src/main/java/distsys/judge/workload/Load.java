@@ -17,7 +17,8 @@ import java.util.Map;
  * requests come at random gaps, uniform between 0 and twice the mean, each from the client that has been free longest; after the time limit,
  * for workloads that ask once more, {@link #QUIET} without requests, then the last ones.
  *
- * <p>At a low rate, requests may never overlap, and the run would have no verdict. So if none have by half-time, the rest come in pairs.
+ * <p>At the default rate, too few requests overlap for a race to show, so after half-time they come in pairs. At a rate that the user
+ * has chosen, they do so only if none have overlapped until then, because the run would have no verdict.
  */
 public final class Load {
 
@@ -136,7 +137,7 @@ public final class Load {
         if (options.rate() == 0) return Long.MAX_VALUE;
         if (options.rate() == Options.AS_FAST_AS_ANSWERS_COME) return Math.max(now, previous + LEAST_GAP);
         long slot = Math.max(nextSlot, now);
-        isInPairs |= !hasOverlapped && hasTakenTime && isHalfOver(now);
+        isInPairs |= (!hasOverlapped || !options.isRateGiven()) && hasTakenTime && isHalfOver(now);
         awaitsPartner = isInPairs && !awaitsPartner;
         nextSlot = awaitsPartner ? slot : slot + (long) ((isInPairs ? 4e9 : 2e9) / options.rate() * draws.nextDouble());
         return slot;
@@ -225,6 +226,7 @@ public final class Load {
 
     /** Which operation, of whom, when: {@code "read by c3 of n1 at 4.21 s"}. */
     String tell(Operation o) {
-        return o.f() + " of " + node(o) + " by client " + o.process() + " at " + distsys.trace.Times.text(o.calledAt());
+        String time = o.calledAt() == Operation.NO_TIME ? "" : " at " + distsys.trace.Times.text(o.calledAt());
+        return o.f() + " of " + node(o) + " by client " + o.process() + time;
     }
 }

@@ -25,7 +25,7 @@ public final class Options extends Copyable<Options> {
     private int concurrency;
     private Duration latency = Duration.ZERO;
     private String latencyDist = "constant";
-    private boolean latencyGiven;
+    private boolean latencyGiven, rateGiven;
     private String topology = "grid";
     private List<String> nemesis = List.of();
     private Duration interval = Duration.ofSeconds(10);
@@ -104,7 +104,14 @@ public final class Options extends Copyable<Options> {
     }
 
     public Options withRate(double rate) {
-        return with(copy -> copy.rate = rate);
+        return with(copy -> {
+            copy.rate = rate;
+            copy.rateGiven = true;
+        });
+    }
+
+    boolean isRateGiven() {
+        return rateGiven;
     }
 
     /** How long there is load. */

@@ -30,10 +30,11 @@ final class Doubts {
     }
 
     /** Running a handler twice does not expose a coarse clock, or a rare draw. */
-    private static Optional<String> uncontrolled(Model model) {
-        return model.locals().stream().map(local -> local.node.getClass()).distinct()
-                .flatMap(type -> Inspector.callsIn(type).stream()).findFirst()
-                .map(call -> call.sentence().substring(0, call.sentence().length() - 1));
+    static Optional<String> uncontrolled(Model model) {
+        return model.locals().stream()
+                .flatMap(local -> Inspector.callsOf(local.node).stream()).findFirst()
+                .map(call -> call.sentence().substring(0, call.sentence().length() - 1))
+                .or(model::dependenceOnDelay);
     }
 
     /**
@@ -41,12 +42,12 @@ final class Doubts {
      * never ends. A claim about it then holds only because nothing happens.
      */
     private static Optional<String> bystander(Model model) {
+        if (model.ids.size() == 1) return Optional.empty();
         Set<Integer> active = new HashSet<>();
         for (Parcel parcel : model.parcels()) {
             active.add(parcel.from().index());
             active.add(parcel.to().index());
         }
-        if (active.isEmpty()) return Optional.empty();
         // By class, because under symmetry one node's messages stand for those of its twins.
         Map<Class<?>, NodeId> idle = new LinkedHashMap<>();
         for (Local local : model.locals()) {

@@ -13,13 +13,14 @@ import java.util.List;
  * @param scope     what was explored, in words: what was asked for, and steps without effect where the claims depend on them
  * @param coverage  how much of the scope was explored
  * @param stopped   why not all; empty if all was
+ * @param doubt     why a handler may fail within the chosen bounds although none did; empty if there is no such reason
  * @param findings  what became of the claims, in their order
  * @param failure   what a handler or a property did that no program may; null if nothing
  * @param counts    of what the states are made
  * @param space     the states and steps themselves
  */
-public record Explored<N extends Node<?>>(long states, long generated, int depth, String scope, Coverage coverage, String stopped, List<Finding> findings,
-                                          Failure failure, Counts counts, StateSpace<N> space) {
+public record Explored<N extends Node<?>>(long states, long generated, int depth, String scope, Coverage coverage, String stopped, String doubt,
+                                          List<Finding> findings, Failure failure, Counts counts, StateSpace<N> space) {
 
     /** How much was explored. */
     public enum Coverage {

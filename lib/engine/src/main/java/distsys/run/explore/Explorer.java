@@ -144,7 +144,7 @@ public final class Explorer<N extends Node<?>> {
             }
         } catch (Refused refused) {
             if (explorer == null || explorer.search.states() == 0) {
-                return new Explored<>(0, 0, 0, words(program), Coverage.BOUNDED, "it could not begin", List.of(), new Failure(refused.getMessage()), null, null);
+                return new Explored<>(0, 0, 0, words(program), Coverage.BOUNDED, "it could not begin", "", List.of(), new Failure(refused.getMessage()), null, null);
             }
             explorer.stopped = "it could not go on";
             explorer.refused = new Failure(refused.getMessage());
@@ -155,7 +155,7 @@ public final class Explorer<N extends Node<?>> {
             explorer = null;                                        // lets go of the states
             String advice = String.format(Locale.ROOT, "the memory was full after %,d states; explore fewer with .budget(%d)", states,
                     Math.max(1, states / 4));
-            return new Explored<>(states, steps, depth, words(program), Coverage.BOUNDED, "it could not go on", List.of(), new Failure(advice),
+            return new Explored<>(states, steps, depth, words(program), Coverage.BOUNDED, "it could not go on", "", List.of(), new Failure(advice),
                     null, null);
         }
         return explorer.result();
@@ -233,7 +233,8 @@ public final class Explorer<N extends Node<?>> {
         String crashing = scope.crashing() == null || scope.crashes() == 0 ? ""
                 : "; only " + String.join(" or ", scope.crashing().stream().filter(i -> i >= 0 && i < program.ids().size())
                         .map(i -> program.ids().get(i).name()).toList()) + " may crash";
-        return scope.words() + crashing + (program.within() == null ? "" : "; runs inside within(…)");
+        return scope.words() + crashing + (program.within() == null ? "" : "; runs inside within(…)")
+                + (program.ignored() == null ? "" : "; without the messages that ignoring(…) drops");
     }
 
     /** The budget is looked at between levels, so the count of states can be well above it. */
@@ -409,9 +410,10 @@ public final class Explorer<N extends Node<?>> {
         if (why.isEmpty() && !levels) why = "runs of more than " + scope.depth() + " steps were not looked at";
         if (why.isEmpty() && !all) why = "states outside within(…) were not gone on from";
         if (why.startsWith("its budget")) why += Profile.of(model).suspect();
+        String doubt = stopped.isEmpty() ? Doubts.uncontrolled(model).orElse("") : why;
         int depths = search.levels().size() + (search.rest().isEmpty() ? 0 : 1);
         Coverage coverage = all ? Coverage.EXHAUSTIVE : sampler != null ? Coverage.SAMPLED : Coverage.BOUNDED;
-        return new Explored<>(search.states(), search.generated(), depths, words(program) + early, coverage, why, List.copyOf(findings), failure, counts, space);
+        return new Explored<>(search.states(), search.generated(), depths, words(program) + early, coverage, why, doubt, List.copyOf(findings), failure, counts, space);
     }
 
     /**

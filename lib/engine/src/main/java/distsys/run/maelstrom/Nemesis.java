@@ -68,6 +68,11 @@ public final class Nemesis {
         return List.copyOf(faults);
     }
 
+    /** Whether it kills a node that has only just started, and so has nothing to lose. */
+    public static boolean killsAtOnce(Fault fault) {
+        return fault instanceof Fault.Crash && fault.at().compareTo(AT_ONCE) <= 0;
+    }
+
     /** Up to twice the interval, and never nothing: a fault has a beginning and an end, and a plan ends. */
     private static Duration gap(Duration interval, Draws draws) {
         return Duration.ofNanos(1 + (long) (2.0 * interval.toNanos() * draws.nextDouble()));

@@ -205,10 +205,9 @@ public final class Shrinker<N extends Node<?>> {
             return false;
         } catch (RuntimeException e) {
             // The test may read a result that a shorter run does not have yet.
-            if (isCutShort(kept)) return false;
-            // A probe may count on a node that was taken away: then that node is needed.
-            if (!(e instanceof NullPointerException) || wanted.probes().isEmpty() || kept.nodes().size() == ids.size()) throw e;
-            return false;
+            // A claim or a probe may count on a node that was taken away: then that node is needed.
+            if (isCutShort(kept) || kept.nodes().size() < ids.size()) return false;
+            throw e;
         }
     }
 

@@ -127,6 +127,7 @@ public final class Simulation<N extends Node<?>> {
     private final Map<Long, Loss> lostOnSending = new HashMap<>();
     private final SendCounts laterSends = new SendCounts();
     private final Said.Classes classes = new Said.Classes();
+    private final List<Duration> missedRoles = new ArrayList<>();
     /** Static fields that the nodes' code names: nobody may change them. */
     private final Outside outside = new Outside();
     /** No clock drifts: then none need be looked at to set a timer, which in a large run saves a cache miss each. */
@@ -273,6 +274,11 @@ public final class Simulation<N extends Node<?>> {
     /** Who was made as the node with this index was. */
     List<NodeId> group(int index) {
         return groups.computeIfAbsent(factories.get(index), _ -> Context.group(members, factories, index));
+    }
+
+    /** The times at which a fault by role found no node with that role. */
+    public List<Duration> missedRoles() {
+        return List.copyOf(missedRoles);
     }
 
     /** The threads that nodes have created outside the simulator's control. */
@@ -762,6 +768,7 @@ public final class Simulation<N extends Node<?>> {
         Fault fault = aimed.fault().apply(instances());
         if (fault == null) {
             note(Kind.FAULT, null, "nobody to strike");
+            if (aimed.isByRole()) missedRoles.add(aimed.at());
             return;
         }
         if (fault instanceof Fault.OfMessage) {

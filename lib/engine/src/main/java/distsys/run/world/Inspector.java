@@ -1,9 +1,17 @@
 package distsys.run.world;
 
 import distsys.model.Node;
+import distsys.run.Script;
+import distsys.run.ScriptCode;
+import java.lang.reflect.Field;
+import java.time.Clock;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.ServiceLoader;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 
 /**
  * Reads a node's code for what no engine controls. The rules are the kernel's, which the engines
@@ -33,6 +41,22 @@ public abstract class Inspector {
         }
     };
 
+    private static final ClassValue<Map<String, List<Call>>> CALLS_BY_METHOD = new ClassValue<>() {
+        @Override protected Map<String, List<Call>> computeValue(Class<?> type) {
+            return new ConcurrentHashMap<>();
+        }
+    };
+
+    /** The fields of a class and its superclasses that are declared as clocks. */
+    private static final ClassValue<List<Field>> CLOCKS = new ClassValue<>() {
+        @Override protected List<Field> computeValue(Class<?> type) {
+            if (isOurs(type)) return List.of();
+            Stream<Field> own = Stream.of(type.getDeclaredFields())
+                    .filter(field -> InstantSource.class.isAssignableFrom(field.getType()) && field.trySetAccessible());
+            return Stream.concat(own, get(type.getSuperclass()).stream()).toList();
+        }
+    };
+
     protected Inspector() {}
 
     /** Prints a note on each kind of fault in the code of this node, which has had its run. */
@@ -40,6 +64,9 @@ public abstract class Inspector {
 
     /** The first call of each kind that the class's own code can make. */
     protected abstract List<Call> calls(Class<?> node);
+
+    /** The same for the methods of this name, and what they call. */
+    protected abstract List<Call> calls(Class<?> type, String method);
 
     /** The course tests its own classes. */
     private static boolean isOurs(Class<?> type) {
@@ -70,8 +97,37 @@ public abstract class Inspector {
         return CALLS.get(node);
     }
 
+    /** The same for this node: those of a script's program, or of its class and of the clocks that it was given. */
+    public static List<Call> callsOf(Node<?> node) {
+        if (node instanceof Script script) return ScriptCode.entryOf(script).map(entry -> callsFrom(script, entry)).orElse(List.of());
+        Stream<Call> clocks = CLOCKS.get(node.getClass()).stream().filter(field -> holdsSystemClock(field, node)).map(field -> new Call(
+                false, "the field " + field.getName() + " holds the system clock, which no engine controls; use now() instead."));
+        return Stream.concat(callsIn(node.getClass()).stream(), clocks).toList();
+    }
+
+    private static List<Call> callsFrom(Script script, ScriptCode.Entry entry) {
+        Class<?> type;
+        try {
+            type = Class.forName(entry.type(), false, script.program().getClass().getClassLoader());
+        } catch (ClassNotFoundException impossible) {
+            throw new IllegalStateException("a script's code has gone", impossible);
+        }
+        if (isOurs(type)) return List.of();
+        return CALLS_BY_METHOD.get(type).computeIfAbsent(entry.method(),
+                method -> services().stream().flatMap(one -> one.get().calls(type, method).stream()).toList());
+    }
+
+    private static boolean holdsSystemClock(Field field, Node<?> node) {
+        try {
+            return field.get(node) instanceof InstantSource clock
+                    && (clock.getClass() == Clock.systemUTC().getClass() || clock == InstantSource.system());
+        } catch (IllegalAccessException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
     /** The sentences of those that involve real time or a thread. */
-    public static List<String> realTimeIn(Class<?> node) {
-        return callsIn(node).stream().filter(call -> !call.isRandom()).map(Call::sentence).toList();
+    public static List<String> realTimeAmong(List<Call> calls) {
+        return calls.stream().filter(call -> !call.isRandom()).map(Call::sentence).toList();
     }
 }

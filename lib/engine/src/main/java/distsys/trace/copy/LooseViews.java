@@ -6,13 +6,15 @@ import java.util.EnumSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
  * Finds a view whose copy would no longer follow another part of the same value. The JDK does not
  * say which collection a {@code subList}, a {@code headSet} or a map's entry belongs to, so any
- * part that holds all of the view's elements counts as that collection.
+ * part of the right class that holds the view's very elements counts as that collection.
  */
 final class LooseViews {
 
@@ -49,9 +51,12 @@ final class LooseViews {
         // Beneath the wrappers is a collection of its own, which the value does not hold.
         if (!isView(view) || !JdkValues.isOfJdk(other.getClass()) || isView(other)) return false;
         return switch (view) {
-            case List<?> some when other instanceof List<?> all -> holdsAll(all, some);
-            case Set<?> some when other instanceof Set<?> all -> holdsAll(all, some);
-            case Set<?> keys when other instanceof Map<?, ?> map -> holdsAll(map.keySet(), keys);
+            case List<?> some when other instanceof List<?> all ->
+                    view.getClass().getName().endsWith("SubList") && holdsAll(all, some)
+                            && Collections.indexOfSubList(all, some) >= 0;
+            case TreeSet<?> some when other instanceof TreeSet<?> all -> holdsAll(all, some);
+            case NavigableSet<?> keys when other instanceof TreeMap<?, ?> map ->
+                    !(view instanceof TreeSet<?>) && holdsAll(map.keySet(), keys);
             case Map.Entry<?, ?> entry when other instanceof Map<?, ?> map ->
                     holdsAll(map.entrySet(), List.of(entry));
             default -> false;

@@ -88,7 +88,11 @@ public final class HistoryFile {
         if (closing != '\0') in.next();
         while (true) {
             int c = edn.peek();
-            if (c == closing && closing != '\0') return;
+            if (c == closing && closing != '\0') {
+                in.next();
+                if (edn.peek() == Source.END) return;
+                throw in.fault("the file goes on after the \"" + closing + "\" that closes its events; a file holds one history");
+            }
             if (c == Source.END && closing != '\0') throw in.fault("the file ends before the \"" + closing
                     + "\" that closes its events; it is truncated: "
                     + "cut it after the last complete event and add \"" + closing + "\"");

@@ -12,6 +12,7 @@ import distsys.LoadTest;
 import distsys.judge.check.Verdict;
 import distsys.model.Node;
 import distsys.model.NodeId;
+import distsys.run.maelstrom.Nemesis;
 import distsys.run.program.Launch;
 import java.nio.file.Path;
 import java.util.List;
@@ -161,6 +162,37 @@ class RacesTest {
             Options slow = IDS.withLatency(ms(1), "constant").withRate(2).withTime(seconds(10)).withSeed(seed);
             assertEquals(Verdict.FAIL, InTheSimulator.run(slow, Tickets::new).verdict());
             assertEquals(Verdict.PASS, InTheSimulator.run(slow, LockedTickets::new).verdict());
+        }
+    }
+
+    @Test @DisplayName("the default rate shows the race too, even if a few requests overlap by chance")
+    void pairsByDefault() {
+        for (int seed = 1; seed <= 20; seed++) {
+            LoadResult result = Lab.workload("unique-ids", Tickets::new).seed(seed).run();
+            assertTrue(result.why().contains("was given out twice"), result::text);
+        }
+    }
+
+    @Test @DisplayName("a kill before the nodes have any state tests nothing")
+    void killAtOnce() {
+        Options brief = IDS.withLatency(ms(1), "constant").withTime(ms(300)).withNemesis(List.of("kill"), seconds(100), Nemesis.Rhythm.RANDOM);
+        Examination run = InTheSimulator.run(brief.withNodes(5), Counting::new);
+        assertTrue(run.verdict() == Verdict.UNKNOWN && run.why().contains("before the nodes had any state"), run.why());
+    }
+
+    @Test @DisplayName("a node without a client has no final read, so its state is not known")
+    void nodeWithoutAClient() {
+        Options few = Options.of("broadcast").withNodes(2).withConcurrency(1).withTime(seconds(2));
+        Examination run = InTheSimulator.run(few, WrongNodes.TellsOnce::new);
+        assertTrue(run.verdict() == Verdict.UNKNOWN && run.why().contains("only 1 of the 2 nodes had a client"), run.why());
+    }
+
+    /** Forgets its count in a crash. */
+    static final class Counting extends Node<Generate> {
+        private int count;
+
+        @Override protected void receive(NodeId from, Generate request) {
+            send(from, new GenerateOk(request.msgId(), 1_000_000 * id().index() + count++));
         }
     }
 

@@ -112,6 +112,7 @@ class HistoryFileTest {
         @Test void aTruncatedFile() {
             assertTrue(refused(CALL + "{:type :ok, :proc").startsWith("h, line 2: the file ends inside what line 2 opens; it is truncated"));
             assertTrue(refused(CALL + "{:type :ok, :process \"a").contains("it is truncated"));
+            assertTrue(refused("[" + CALL + "]\n" + CALL).contains("line 3: the file goes on after the \"]\""));
             assertTrue(refused("[" + CALL).contains("line 2: the file ends before the \"]\" that closes its events; it is truncated"));
             assertTrue(refused("{\"type\":\"invoke\",\"process\":0,\"f\":\"read\",\"value\":null}\n{\"type\":\"ok\",\"pro")
                     .startsWith("h, line 2: the file ends inside the event that begins here; it is truncated"));

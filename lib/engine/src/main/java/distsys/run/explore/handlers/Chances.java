@@ -22,6 +22,8 @@ public final class Chances implements Draws {
     /** Every draw of this run, {@code answer/bound} each, those without a choice included: the simulator counts them. */
     private final StringBuilder words = new StringBuilder();
     private int drawn;
+    /** Whether this run has asked for a delay, and whether it gets the longest instead of the shortest. */
+    boolean hasDrawnDelay, delaysAreLongest;
 
     /** The first sequence: every draw gives its least value. */
     public void first() {
@@ -34,6 +36,7 @@ public final class Chances implements Draws {
     /** The same sequence once more. */
     void again() {
         asked = drawn = 0;
+        hasDrawnDelay = false;
         words.setLength(0);
     }
 
@@ -105,7 +108,8 @@ public final class Chances implements Draws {
     /** Drawn without a choice, so that a replay counts the same draws. */
     @Override public Duration delay(Duration least, Duration most) {
         draw(1);
-        return least;
+        hasDrawnDelay = true;
+        return delaysAreLongest ? most : least;
     }
 
     @Override public Duration delay(Duration least, Duration most, Duration step) {

@@ -6,6 +6,7 @@ import distsys.model.Draws;
 import distsys.model.NodeId;
 import distsys.model.Steps;
 import distsys.run.Script;
+import distsys.run.ScriptCode;
 import distsys.run.explore.values.Copier;
 import distsys.run.explore.values.Member;
 import distsys.run.tape.Tape;
@@ -49,6 +50,7 @@ final class Playback implements Client {
         }
     }
 
+    private final Script script;
     private final Context context;
     private final List<Object> heard;
     private final boolean acts;
@@ -57,7 +59,8 @@ final class Playback implements Client {
     /** Where the script waits; what it does on its way out, in a finally say, has not come to pass. */
     private Waiting waiting;
 
-    private Playback(Context context, List<Object> heard, boolean acts) {
+    private Playback(Script script, Context context, List<Object> heard, boolean acts) {
+        this.script = script;
         this.context = context;
         this.heard = new ArrayList<>(heard);
         this.acts = acts;
@@ -65,7 +68,7 @@ final class Playback implements Client {
 
     /** Goes on from the last thing heard to the next wait or the end, and returns all that the script has heard and drawn by then. */
     static List<Object> resume(Script script, Context context, List<Object> heard) {
-        var playback = new Playback(context, heard, true);
+        var playback = new Playback(script, context, heard, true);
         if (play(script, playback) == null) playback.heard.add(new Ended());
         return List.copyOf(playback.heard);
     }
@@ -79,7 +82,7 @@ final class Playback implements Client {
         if (hasEnded(heard)) return null;
         Waiting waiting;
         try (var _ = Tape.mute()) {
-            waiting = play(script, new Playback(context, heard, false));
+            waiting = play(script, new Playback(script, context, heard, false));
         }
         if (waiting == null) return null;
         Object what;
@@ -123,6 +126,7 @@ final class Playback implements Client {
 
     /** True once everything heard before has been answered: only then is what the script does new. */
     private boolean live() {
+        ScriptCode.locate(script, Playback.class, "play");
         if (waiting != null) throw waiting;
         return acts && next == heard.size();
     }
@@ -164,6 +168,7 @@ final class Playback implements Client {
     }
 
     @Override public void pause(Duration time) {
+        ScriptCode.locate(script, Playback.class, "play");
         await(null, _ -> true, time);
     }
 

@@ -59,6 +59,7 @@ public final class Stage {
     private final List<? extends Supplier<? extends Node<?>>> factories;
     private final Face[] faces;
     private final Encoder encoder;
+    private final Watchman watchman;
     /** Of the node and its message; of what is written and read: a disk holds what was written, not what becomes of it. */
     private final Copier copier, disks;
     private final Chances chances = new Chances();
@@ -77,11 +78,12 @@ public final class Stage {
     private boolean isFirstStart;
     private Journal journal = Journal.NONE;
 
-    public Stage(Scope scope, List<NodeId> ids, List<? extends Supplier<? extends Node<?>>> factories, Encoder encoder) {
+    public Stage(Scope scope, List<NodeId> ids, List<? extends Supplier<? extends Node<?>>> factories, Encoder encoder, Watchman watchman) {
         this.scope = scope;
         this.ids = ids;
         this.factories = factories;
         this.encoder = encoder;
+        this.watchman = watchman;
         copier = new Copier(encoder);
         disks = new Copier(encoder);
         faces = new Face[ids.size()];
@@ -117,6 +119,21 @@ public final class Stage {
             return once(index, local, cause);
         } finally {
             this.journal = Journal.NONE;
+        }
+    }
+
+    /** Whether the latest run has called {@code random().delay(…)}. */
+    public boolean hasDrawnDelay() {
+        return chances.hasDrawnDelay;
+    }
+
+    /** The run with these draws, in which each delay is the longest that it may be. */
+    public Result withLongestDelays(int index, Local local, Cause cause, int[] answers) {
+        chances.delaysAreLongest = true;
+        try {
+            return rerun(index, local, cause, answers, Journal.NONE);
+        } finally {
+            chances.delaysAreLongest = false;
         }
     }
 
@@ -184,6 +201,7 @@ public final class Stage {
             heard = List.of();
             node = Lifecycle.create(running, factories.get(index));
             if (node == null) throw new IllegalStateException("the supplier gave null instead of a node");
+            watchman.meet(node);
             if (node instanceof Script script) heard = Playback.resume(script, running, heard); else Lifecycle.start(node);
         } else {
             if (cause instanceof Cause.Firing(int timer)) timers.remove(timer);

@@ -48,7 +48,7 @@ public final class Watchman {
     }
 
     /** Remembers, as it is, what a node's code can reach outside of it: static fields, and what its class captured. */
-    public void meet(Node<?> node) {
+    void meet(Node<?> node) {
         Class<?> type = node.getClass();
         if (!known.add(type) || Reached.isLibrary(type)) return;
         for (Field f : Reached.statics(type)) if (fields.add(f)) watch(f, null);

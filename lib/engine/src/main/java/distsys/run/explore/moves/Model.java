@@ -3,6 +3,7 @@ package distsys.run.explore.moves;
 import distsys.model.Keyed;
 import distsys.model.Node;
 import distsys.model.NodeId;
+import distsys.run.Script;
 import distsys.run.explore.Asker;
 import distsys.run.explore.Label;
 import distsys.run.explore.Monitor;
@@ -30,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
@@ -52,6 +54,9 @@ public final class Model {
     final Stage stage;
     private final Encoder encoder = new Encoder();
     private final Watchman watchman = new Watchman(encoder);
+
+    /** The lowest index of a node whose state or messages depend on a drawn delay; -1 if there is none. */
+    private int dependsOnDelay = -1;
 
     private final Parcels parcels;
     private final Interner<Local> locals = new Interner<>();
@@ -89,7 +94,7 @@ public final class Model {
         if (symmetric != null) encoder.ignoreOrder();
         this.scope = scope;
         this.ids = List.copyOf(ids);
-        stage = new Stage(scope, this.ids, factories, encoder);
+        stage = new Stage(scope, this.ids, factories, encoder, watchman);
         parcels = new Parcels(ids.size(), encoder, stage.copier());
         places = new Places(scope, parcels, ignored);
         worlds = new Worlds(scope, encoder, monitor == null ? null : new Observer((Monitor<Object, Object>) monitor, encoder));
@@ -276,7 +281,9 @@ public final class Model {
         calls++;
         var all = new ArrayList<Outcome>();
         var different = new HashSet<List<Object>>();
+        var withDelays = new ArrayList<Stage.Result>();
         stage.run(index, local, cause, (one, two) -> {
+            if (stage.hasDrawnDelay() && one.sentence() == null) withDelays.add(one);
             // Draws that make no difference, such as how long a timer waits, are one outcome: the first that gives it.
             Outcome o = outcome(index, local, cause, one, two);
             if (o.draws().isEmpty() || different.add(o.effect())) all.add(o);
@@ -286,8 +293,26 @@ public final class Model {
                 if (different.add(halted.effect())) all.add(halted);
             }
         });
+        if (all.stream().allMatch(o -> o.sentence() == null)) withDelays.forEach(shortest -> compareDelays(index, local, cause, shortest));
         if (symmetry != null) symmetry.met(index, local, cause, all);
         return all;
+    }
+
+    /** Only the shortest delay is explored, which is sound as long as nothing but a timer depends on it. */
+    private void compareDelays(int index, Local local, Cause cause, Stage.Result shortest) {
+        Stage.Result longest = stage.withLongestDelays(index, local, cause, shortest.answers());
+        byte[] key = key(index, shortest);
+        // A script's state is all that it has heard and drawn, so that always differs.
+        boolean isSame = longest.sentence() == null && Watchman.sameMessages(shortest, longest)
+                && (shortest.node() instanceof Script || encode(index, longest).wrote(key));
+        if (!isSame && (dependsOnDelay < 0 || index < dependsOnDelay)) dependsOnDelay = index;
+    }
+
+    /** Why other results of {@code random().delay(…)} would lead to other states; empty if they would not. */
+    public synchronized Optional<String> dependenceOnDelay() {
+        return dependsOnDelay < 0 ? Optional.empty() : Optional.of(ids.get(dependsOnDelay)
+                + " keeps or acts on the result of random().delay(…), of which only the shortest is explored; pass it straight to "
+                + "after(…), or choose with pick(…)");
     }
 
     private Outcome outcome(int index, Local local, Cause cause, Stage.Result one, Stage.Result two) {
@@ -369,7 +394,6 @@ public final class Model {
     /** What is wrong with what the handler did, or null. @param key of {@code one} @param known whether that is a known state */
     private String objection(int index, Local local, Cause cause, Stage.Result one, Stage.Result two, byte[] key, boolean known) {
         byte[] frozen = cause instanceof Cause.Arrival a ? a.parcel().frozen : null;
-        watchman.meet(one.node());
         if (local == null) watchman.started(one.node());
         String what = watchman.changedMessage(one, ids.get(index), cause.from(ids.get(index)), frozen);
         if (what == null) what = watchman.changedOutside();
