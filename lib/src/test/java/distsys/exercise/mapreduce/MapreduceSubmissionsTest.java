@@ -79,7 +79,7 @@ class MapreduceSubmissionsTest {
         var table = new LinkedHashMap<String, Expected>();
         table.put("right", new Expected(12, "", master(forget, file, "")));
         // The fault search cuts workers off in its runs with stragglers too, so this one also loses the points for those.
-        table.put("keeps-maps", new Expected(6, "A worker is idle while there is a task for it", master("", file, "")));
+        table.put("keeps-maps", new Expected(6, "A reduce task relies on lost output", master("", file, "")));
         table.put("no-rename", new Expected(6, "The result is wrong", master(forget, "\"out-\" + p", "")));
         table.put("stub", new Expected(0, "not written yet", master(forget, file, "if (true) " + STUB)));
         table.put("endless", new Expected(0, "took more than", master(forget, file, "while (maps >= 0) { }")));
