@@ -76,14 +76,15 @@ class AbstractRunsTest {
         }
     }
 
-    /** Right: ReadIndex (Ongaro's thesis, §6.4), with messages of its own, for three servers. */
+    /** Right: ReadIndex (Ongaro's thesis, §6.4), wherever one follower makes a majority. */
     static class AsksAFollower extends ReadsItsRaft {
         record WhichTerm(Wanted read, Object term) {}
         record SameTerm(Wanted read, Object term) {}
 
         @Override void want(Wanted wanted) {
             Object term = raft("currentTerm");
-            if (wanted.what() instanceof Get && isLeader() && term.equals(committedTerm)) {
+            if (wanted.what() instanceof Get && isLeader() && term.equals(committedTerm)
+                    && servers().size() == 3) {
                 others().forEach(other -> send(other, new Own(id(), new WhichTerm(wanted, term))));
             } else {
                 super.want(wanted);
