@@ -506,10 +506,9 @@ public final class Run<N extends Node<?>> implements Shown {
      * {@link distsys.hosting.Operations}. Example: {@code check(run.history(), linearizable(register()))}
      *
      * @throws IllegalArgumentException if no call was recorded, or an operation has a value whose content cannot be read
-     * @throws NodeFailure              if a handler has failed
      */
     public History history() {
-        return history(new Class<?>[0]);
+        return ClientCalls.of(trace(), Set.of(), scripts());
     }
 
     /**
@@ -517,7 +516,6 @@ public final class Run<N extends Node<?>> implements Shown {
      * {@code run.history(Refused.class)}
      */
     public History history(Class<?>... refusals) {
-        if (!isViolation()) unlessFailed();             // the calls up to the failure would pass for the whole history
         return ClientCalls.of(trace(), Arrays.stream(refusals).map(Canon::name).collect(Collectors.toSet()), scripts());
     }
 

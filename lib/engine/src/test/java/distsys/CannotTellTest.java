@@ -154,9 +154,9 @@ class CannotTellTest {
     @Test void theHistoryOfARunThatBrokeOff() {
         Run<?> run = cluster(1, Forgetful::new).client("c", c -> {
             c.call(c.node(0), new Write(1), seconds(1));
-            c.call(c.node(0), "nonsense", seconds(1));
+            throw new IllegalStateException("a bug");
         }).run();
-        assertRefuses("not understood", run::history);
+        assertRefuses("Its run broke off", check(run.history(), linearizable(register()))::orThrow);
     }
 
     @Test void aTraceOfFewerNodes() {

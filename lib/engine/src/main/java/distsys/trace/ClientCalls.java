@@ -162,12 +162,13 @@ public final class ClientCalls {
         for (Event e : trace.events()) if (e.node() != null) calls.take(e);
         History history = calls.recorder.history();
         if (history.size() == 0) throw new NoCalls(trace);
-        return history;
+        return new History(history.operations(), !trace.ofKind(Kind.FAIL).isEmpty());
     }
 
     /** Why this history cannot pass a check, such as a call that could not be paired with a reply; empty if it can. */
     public static String doubt(History history) {
         if (history.size() == 0) return "It has no operations, so nothing was checked.";
+        if (history.brokeOff()) return "Its run broke off with a failure, which run.failure() describes.";
         String unpaired = unpaired(history);
         return !unpaired.isEmpty() || history.operations().stream().anyMatch(Operation::isOk) ? unpaired
                 : "None of its operations succeeded, so nothing was checked.";

@@ -46,11 +46,17 @@ import java.util.function.Predicate;
  * related models. Events that are not client operations, such as the death of a node, are known only to the run itself.
  *
  * @param operations in the order of the calls; {@link Operation#index()} is the place in this list
+ * @param brokeOff   whether a failure has ended its run. It can then show a violation, but it passes no check
  */
-public record History(List<Operation> operations) {
+public record History(List<Operation> operations, boolean brokeOff) {
 
     public History {
         operations = List.copyOf(operations);
+    }
+
+    /** The history of a run that has not failed. */
+    public History(List<Operation> operations) {
+        this(operations, false);
     }
 
     /**

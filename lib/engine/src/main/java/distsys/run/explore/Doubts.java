@@ -42,12 +42,14 @@ final class Doubts {
      * never ends. A claim about it then holds only because nothing happens.
      */
     private static Optional<String> bystander(Model model) {
-        if (model.ids.size() == 1) return Optional.empty();
         Set<Integer> active = new HashSet<>();
         for (Parcel parcel : model.parcels()) {
             active.add(parcel.from().index());
             active.add(parcel.to().index());
         }
+        boolean needsNoMessages = model.ids.size() == 1
+                || model.locals().stream().anyMatch(local -> !local.timers.isEmpty());
+        if (active.isEmpty() && needsNoMessages) return Optional.empty();
         // By class, because under symmetry one node's messages stand for those of its twins.
         Map<Class<?>, NodeId> idle = new LinkedHashMap<>();
         for (Local local : model.locals()) {
