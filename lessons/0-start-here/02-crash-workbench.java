@@ -836,8 +836,8 @@ view(shortTest.trace()).title("Clients, their node and the service behind it")
 // %% tags=["check"]
 {
     var made = shortTest.history().operations();
-    assert made.getFirst().input().equals(List.of(0, 3)) && made.getFirst().isOk() : made;
-    assert made.get(2).input().equals(List.of(0, List.of(4, 0))) && !made.get(2).isOk() : made;
+    assert made.getFirst().input().toString().equals("[0, 3]") && made.getFirst().isOk() : made;
+    assert made.get(2).input().toString().equals("[0, [4, 0]]") && !made.get(2).isOk() : made;
 }
 
 // %% [markdown]
