@@ -9,8 +9,8 @@ from course.workbench.jshell_script import Cell, Command, parts
 STATEMENTS = ["var e = explore(1, A::new)\n    // why\n\n    .always(x)", "int n = a\n  + b // c",
               'String s = """\n/exit 4\nword\nword\n"""', "f(a)\n/* b\n/exit */\n.g()",
               "int q = a\n  / b", "boolean is = a\ninstanceof B", 'f("//",\nb\n)', "f(new\nA())",
-              "g('\"')", "int[] a = {1,\n2}", "Runnable r = () -> { f(); }", 'var s = (String)\n"a"',
-              "if (a == b) { c = d; }\nelse f()"]
+              "g('\"')", "int[] a = {1,\n2}", "Runnable r = () -> { f(); }",
+              'var s = (String)\n"a"', "if (a == b) { c = d; }\nelse f()"]
 
 
 def is_complete(source):

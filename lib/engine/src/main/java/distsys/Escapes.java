@@ -70,7 +70,8 @@ final class Escapes {
     /** The same, or else the unseeded draws, which make a run real but not repeatable. */
     List<String> withUnseededDraws() {
         List<String> escaped = sentences();
-        return escaped.isEmpty() ? calls().stream().map(Inspector.Call::sentence).toList() : escaped;
+        if (!escaped.isEmpty()) return escaped;
+        return calls().stream().map(Inspector.Call::sentence).toList();
     }
 
     private List<Inspector.Call> calls() {

@@ -72,7 +72,8 @@ class BuilderOrderTest {
         return new ArrayList<>(calls.stream().map(List::of).toList());
     }
 
-    private static <T> T interleaved(T start, List<List<UnaryOperator<T>>> sequences, Random order) {
+    private static <T> T interleaved(T start, List<List<UnaryOperator<T>>> sequences,
+                                     Random order) {
         var turns = new ArrayList<Deque<UnaryOperator<T>>>();
         for (List<UnaryOperator<T>> sequence : sequences) {
             turns.addAll(Collections.nCopies(sequence.size(), new ArrayDeque<>(sequence)));

@@ -178,7 +178,8 @@ class CannotTellTest {
 
     @Test void aScriptThatReadsTheWallClock() {
         String call = "calls System.nanoTime";
-        assertRefuses(call, cluster(1, Idle::new).client("c", Uncontrolled::impatient).run()::orThrow);
+        assertRefuses(call,
+                cluster(1, Idle::new).client("c", Uncontrolled::impatient).run()::orThrow);
         assertRefuses(call, explore(1, Idle::new).client("c", Uncontrolled::impatient)::orThrow);
         cluster(1, Idle::new).client("c", Uncontrolled.patient()).run().orThrow();
         explore(1, Idle::new).client("c", Uncontrolled.patient()).orThrow();
@@ -210,7 +211,8 @@ class CannotTellTest {
     @Test void anExplorationWithoutClaimsThatItsBudgetEnds() {
         assertRefuses("Cannot tell", explore(2, Counter::new).budget(50)::orThrow);
         assertRefuses("Cannot tell", explore(2, Counter::new).depth(99).budget(50)::orThrow);
-        assertRefuses("Cannot tell", explore(2, Counter::new).within(_ -> true).budget(50)::orThrow);
+        assertRefuses("Cannot tell",
+                explore(2, Counter::new).within(_ -> true).budget(50)::orThrow);
         explore(2, Counter::new).depth(5).orThrow();
     }
 

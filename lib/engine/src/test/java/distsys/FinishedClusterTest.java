@@ -75,7 +75,8 @@ class FinishedClusterTest {
 
     @Test void aClaimAboutAnyNodeSeesThemAll() {
         Cluster<Node<?>> any = cluster(2, Boss::new);
-        assertTrue(any.always("no visitor", all -> all.stream().noneMatch(Visitor.class::isInstance))
+        assertTrue(any
+                .always("no visitor", all -> all.stream().noneMatch(Visitor.class::isInstance))
                 .with(1, Visitor::new).run().failed());
     }
 

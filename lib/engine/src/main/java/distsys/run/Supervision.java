@@ -19,7 +19,11 @@ public record Supervision<N extends Node<?>>(List<Probe<N>> probes, List<Always<
     /** What must hold after every event; the run ends at the first one after which it does not. A node that has not started yet is null. */
     public record Always<N>(String name, Predicate<? super List<N>> holds) {}
 
-    /** A fault chosen when its time has come, by what the nodes are then; null if there is nobody to strike. One by role is meant to strike. */
+    /**
+     * A fault chosen when its time has come, by what the nodes are then; null if there is nobody to strike.
+     *
+     * @param isByRole whether it is meant to strike, so that a run in which it does not has no verdict
+     */
     public record Aimed<N>(Duration at, boolean isByRole, Function<? super List<N>, ? extends Fault> fault) {}
 
     /** What a run ends with when something that must always hold does not. */

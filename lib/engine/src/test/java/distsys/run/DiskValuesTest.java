@@ -378,7 +378,8 @@ class DiskValuesTest {
 
     @Test void aSetThatIsSortedByItsOwnersFieldFailsTheRun() {
         String failure = cluster(1, Scorer::new).run().failure();
-        assertTrue(failure.contains("disk().write(\"board\", …) cannot copy the comparator in its value; use a comparator that reads only"), failure);
+        assertTrue(failure.contains("disk().write(\"board\", …) cannot copy the comparator in its value; use a comparator that reads only"),
+                failure);
     }
 
     @Test void aViewThatWouldNoLongerShowItsCollectionIsRefused() {

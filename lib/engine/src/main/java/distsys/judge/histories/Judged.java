@@ -29,7 +29,9 @@ record Judged(Verdict verdict, List<String> anomalies, String why, Ruling shown)
             if (judgement.verdict() != Verdict.FAIL) return new Judged(Verdict.UNKNOWN, List.of(), with(recorded.note(), SAME_TIME), null);
         }
         String doubt = judgement.verdict() == Verdict.PASS ? ClientCalls.doubt(recorded.history()) : "";
-        if (!doubt.isEmpty()) return new Judged(Verdict.UNKNOWN, List.of(), "Cannot tell whether the history is " + checker.model() + ". " + doubt, null);
+        if (!doubt.isEmpty()) {
+            return new Judged(Verdict.UNKNOWN, List.of(), "Cannot tell whether the history is " + checker.model() + ". " + doubt, null);
+        }
         Ruling shown = judgement.verdict() == Verdict.FAIL && judgement instanceof Ruling ruling ? ruling : null;
         return new Judged(judgement.verdict(), judgement.anomalies(), with(recorded.note(), judgement.why()), shown);
     }

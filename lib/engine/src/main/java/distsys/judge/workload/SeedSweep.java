@@ -40,7 +40,8 @@ public record SeedSweep(long first, long count, Examination run, boolean repeats
         var next = new AtomicLong();
         var failed = new ConcurrentSkipListMap<Long, Examination>();
         var notable = new AtomicReference<Examination>();
-        var passesFirst = Comparator.comparing((Examination run) -> run.verdict() != Verdict.PASS).thenComparing(run -> run.options().seed());
+        var passesFirst = Comparator.comparing((Examination run) -> run.verdict() != Verdict.PASS)
+                .thenComparing(run -> run.options().seed());
         try (var _ = Prints.leftOut()) {
             // Seeds are taken in order and a run that has begun is finished, so timing cannot hide a lower failure.
             onAllCores(() -> {

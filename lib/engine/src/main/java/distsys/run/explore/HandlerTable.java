@@ -40,7 +40,8 @@ public final class HandlerTable<N extends Node<?>> {
     public HandlerTable(Program<N> program) {
         model = new Model(program.scope(), program.ids(), program.factories(), null, null, null);
         // A level begins with all nodes up.
-        List<Model.Start> starts = model.starts().stream().filter(one -> model.worldOf(one.vector()[model.ids.size()]).crashes() == 0).toList();
+        List<Model.Start> starts = model.starts().stream()
+                .filter(one -> model.worldOf(one.vector()[model.ids.size()]).crashes() == 0).toList();
         if (starts.size() > 1) throw new IllegalArgumentException("A level needs a single start, so start() must not draw at random.");
         start = starts.getFirst().vector();
     }

@@ -148,7 +148,8 @@ class RacesTest {
     @Test @DisplayName("a run in which no requests overlap has no verdict, and says what to change")
     void caveat() {
         LoadResult instant = ids(Tickets::new).latency(ms(0)).run();
-        assertTrue(instant.verdict().equals("unknown") && instant.text().contains("Messages took no time; try latency(ms(1))."), instant.text());
+        assertTrue(instant.verdict().equals("unknown") && instant.text().contains("Messages took no time; try latency(ms(1))."),
+                instant.text());
         Options delayed = IDS.withLatency(ms(1), "constant");
         assertTrue(caveat(delayed.withConcurrency(1), Tickets::new).endsWith("try a higher --concurrency."));
         assertTrue(caveat(delayed.withRate(2).withTime(seconds(3)).withRequests(2), Tickets::new).endsWith("Try a higher --rate."));
@@ -175,7 +176,8 @@ class RacesTest {
 
     @Test @DisplayName("a kill before the nodes have any state tests nothing")
     void killAtOnce() {
-        Options brief = IDS.withLatency(ms(1), "constant").withTime(ms(300)).withNemesis(List.of("kill"), seconds(100), Nemesis.Rhythm.RANDOM);
+        Options brief = IDS.withLatency(ms(1), "constant").withTime(ms(300))
+                .withNemesis(List.of("kill"), seconds(100), Nemesis.Rhythm.RANDOM);
         Examination run = InTheSimulator.run(brief.withNodes(5), Counting::new);
         assertTrue(run.verdict() == Verdict.UNKNOWN && run.why().contains("before the nodes had any state"), run.why());
     }
