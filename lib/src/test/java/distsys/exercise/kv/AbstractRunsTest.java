@@ -149,7 +149,7 @@ class AbstractRunsTest {
         String raft = source("replica/pre-vote").text().replace("\nclass ", "\n class ")
                 .replace("Append", "Entries");
         assertRight(new AnswerSource("import distsys.algo.replica.Calls.*;\n" + raft + store)
-                .load());
+                .code().compile());
     }
 
     private static AnswerSource source(String name) throws IOException {
