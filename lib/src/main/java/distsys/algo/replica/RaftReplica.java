@@ -1,5 +1,6 @@
 package distsys.algo.replica;
 
+import distsys.algo.replica.internal.LogProtocol;
 import distsys.model.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;

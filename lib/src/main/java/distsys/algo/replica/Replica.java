@@ -1,5 +1,7 @@
 package distsys.algo.replica;
 
+import distsys.algo.replica.internal.LogProtocol;
+import distsys.algo.replica.internal.SnapshotInterval;
 import distsys.model.Context;
 import distsys.model.Lifecycle;
 import distsys.model.Node;

@@ -1,11 +1,11 @@
 package distsys.exercise.kv;
 
-import distsys.algo.replica.LogProtocol.Acknowledge;
-import distsys.algo.replica.LogProtocol.Entry;
-import distsys.algo.replica.LogProtocol.Follow;
-import distsys.algo.replica.LogProtocol.Lead;
-import distsys.algo.replica.LogProtocol.Move;
-import distsys.algo.replica.LogProtocol.Proposed;
+import distsys.algo.replica.internal.LogProtocol.Acknowledge;
+import distsys.algo.replica.internal.LogProtocol.Entry;
+import distsys.algo.replica.internal.LogProtocol.Follow;
+import distsys.algo.replica.internal.LogProtocol.Lead;
+import distsys.algo.replica.internal.LogProtocol.Move;
+import distsys.algo.replica.internal.LogProtocol.Proposed;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.util.ArrayList;

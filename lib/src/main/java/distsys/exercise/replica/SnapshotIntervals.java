@@ -1,6 +1,6 @@
 package distsys.exercise.replica;
 
-import distsys.algo.replica.SnapshotInterval;
+import distsys.algo.replica.internal.SnapshotInterval;
 import distsys.exercise.Interview.Question;
 import distsys.model.Draws;
 import java.time.Duration;

@@ -1,9 +1,9 @@
-package distsys.algo.replica;
+package distsys.algo.replica.internal;
 
 import java.util.List;
 
 /**
- * The messages between a {@link RaftReplica} and the abstract log of lab 60's check, a single node
+ * The messages between a {@code RaftReplica} and the abstract log of lab 60's check, a single node
  * that stands in for Raft's elections and replication. A store never sees them.
  */
 public interface LogProtocol {

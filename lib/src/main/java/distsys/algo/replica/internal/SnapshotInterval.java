@@ -1,7 +1,7 @@
-package distsys.algo.replica;
+package distsys.algo.replica.internal;
 
 /**
- * Tells a {@link Replica} to take a snapshot at every multiple of this index, until it restarts.
+ * Tells a {@code Replica} to take a snapshot at every multiple of this index, until it restarts.
  * Lab 46's fault search sends it, so that a short run has many snapshots. The replica's subclass
  * never sees this message.
  *
