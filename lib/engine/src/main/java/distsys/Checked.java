@@ -5,8 +5,6 @@ import distsys.judge.check.Ruling;
 import distsys.judge.check.Verdict;
 import distsys.see.Shown;
 import distsys.see.Timeline;
-import distsys.trace.ClientCalls;
-import distsys.trace.History;
 import distsys.trace.Operation;
 import distsys.trace.Times;
 import java.util.ArrayList;
@@ -29,10 +27,9 @@ public final class Checked implements Shown {
         return new Checked(judgement, drawn ? picture(model, (Ruling) judgement) : null);
     }
 
-    /** A violation stands without the replies that are in doubt, but a pass does not: one of them could be wrong. */
-    Checked unlessInDoubt(String model, History history) {
-        String doubt = judgement.verdict() == Verdict.PASS ? ClientCalls.doubt(history) : "";
-        if (doubt.isEmpty()) return this;
+    /** A violation counts even if the history is in doubt, but a pass does not. */
+    Checked unless(String doubt, String model) {
+        if (doubt.isEmpty() || judgement.verdict() != Verdict.PASS) return this;
         String why = "Cannot tell whether the history is " + model + ". " + doubt;
         var type = judgement instanceof Ruling ruling ? ruling.type() : null;
         return new Checked(new Ruling(Verdict.UNKNOWN, List.of(), why, type, List.of(), null), null);

@@ -686,6 +686,14 @@ public final class Cluster<N extends Node<?>> {
         return new Supervision<>(List.of(), wanted.always(), List.of(), null);
     }
 
+    /** A search's run without faults, whose recovery begins once the scripts have ended or these steps are used up; null without scripts. */
+    FaultScript untilScriptsEnd(long steps) {
+        if (!scripted) return null;
+        Predicate<List<N>> haveEnded = nodes -> nodes.stream().allMatch(node -> !(node instanceof Script) || Script.hasEnded(node));
+        Run<N> calm = wanting(claims().until(haveEnded)).events(steps).runQuietly(ownSeed());
+        return new FaultScript(ownSeed(), ownSeed(), List.of(), List.of(), List.of(), calm.end() + 1, steps);
+    }
+
     boolean hasClaims() {
         return !wanted.always().isEmpty();
     }
@@ -698,7 +706,7 @@ public final class Cluster<N extends Node<?>> {
         // A sweep keeps no fields: nobody looks at a thousand scrubbers, and encoding fields is most of a small run's cost.
         Settings s = seed(seed).planned();
         Run<N> run = simulate(s.withKeep(s.keep(), false), s, ended);
-        return run.missing(new Run.Misses(run.missedRoles(), true));
+        return run.missing(run.missedRoles(), true);
     }
 
     /**
@@ -731,7 +739,8 @@ public final class Cluster<N extends Node<?>> {
         ended.accept(simulation);
         Settings whole = told.withFaults(simulation.faults());
         return Run.of(outcome, whole, new Again(s), simulation.laterSends()).escaping(Escapes.of(simulation.escapes(), outcome.nodes()))
-                .missing(new Run.Misses(simulation.missedRoles(), false)).repeatedBy(withFields -> simulate(s.withKeep(s.keep(), withFields && told.states()), told, _ -> { }));
+                .missing(simulation.missedRoles(), false)
+                .repeatedBy(withFields -> simulate(s.withKeep(s.keep(), withFields && told.states()), told, _ -> { }));
     }
 
     private Outcome<N> outcome(Simulation<N> simulation) {

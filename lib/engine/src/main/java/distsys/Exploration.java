@@ -573,7 +573,7 @@ public final class Exploration<N extends Node<?>> implements Shown {
      */
     public Run<N> replay(String claim) {
         Trace found = trace(claim);
-        Run<N> run = cluster().replay(found);
+        Run<N> run = cluster().replay(found).refuting(finding(claim).verdict() == Finding.Verdict.FAILS ? line(finding(claim)) : "");
         for (int i = 0; i < run.nodes().size(); i++) {
             if (run.node(i) instanceof Script) continue;                       // how far a script is stands in no field
             Map<String, String> here = fieldsAtEnd(found, found.nodes().get(i)), there = here.isEmpty() ? here : Canon.fields((Node<?>) run.node(i));
@@ -773,7 +773,7 @@ public final class Exploration<N extends Node<?>> implements Shown {
         return space().valence(decision);
     }
 
-    /** The same nodes, to be simulated. */
+    /** The same nodes, to be simulated. The claims are about explored states, so they are left behind. */
     public Cluster<N> cluster() {
         return Cluster.of(program.ids(), program.factories());
     }

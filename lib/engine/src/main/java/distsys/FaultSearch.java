@@ -20,6 +20,7 @@ import distsys.trace.Plural;
 import distsys.trace.Times;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -37,6 +38,9 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
 
     /** How a run can miss its goal without failing. */
     private enum Missed { TIME, EVENTS }
+
+    /** The scripts get this fraction of the steps, once, to run to their end. */
+    private static final int SCRIPTS_SHARE = 20;
 
     private final Cluster<N> cluster;
     private final String goal;
@@ -100,6 +104,10 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
      * @throws IllegalStateException if none has failed
      */
     public Run<N> run() {
+        return failing().refuting("the goal “" + goal + "” was not met");
+    }
+
+    private Run<N> failing() {
         return switch (result()) {
             case Failed<Run<N>> failed -> failed.failure();
             case Unrepeatable<Run<N>> once -> once.failure();
@@ -130,7 +138,8 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
         var searcher = new Searcher<Run<N>>((faults, _) -> attempt(faults), FaultSearch::kindOf);
         var chains = new Chains(cluster.ownSeed(), steps, steps / OUTAGE_SHARE);
         try (var _ = Prints.leftOut("while faults were tried")) {
-            Result<Run<N>> found = searcher.search(chains, Set.of(goal), Set.of(goal)).get(goal);
+            Result<Run<N>> found = failureWithoutFaults().orElseGet(
+                    () -> searcher.search(chains, Set.of(goal), Set.of(goal)).get(goal));
             if (found instanceof Passed<?> passed && !passed.couldStrike()) {
                 doubt = "Cannot tell: no fault had anything to strike, because the nodes "
                         + model.network() + " of the model send each other no message.";
@@ -138,6 +147,13 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
             result = found instanceof Failed<Run<N>> failed ? shrunk(searcher, failed) : found;
         }
         return result;
+    }
+
+    /** Other runs end as soon as the goal is met, which may be before a script's late work. */
+    private Optional<Result<Run<N>>> failureWithoutFaults() {
+        return Optional.ofNullable(cluster.untilScriptsEnd(1 + steps / SCRIPTS_SHARE))
+                .flatMap(calm -> Optional.ofNullable(attempt(calm).failures().get(goal))
+                        .map(run -> new Failed<>(1, calm, run)));
     }
 
     private Result<Run<N>> shrunk(Searcher<Run<N>> searcher, Failed<Run<N>> failed) {

@@ -266,7 +266,7 @@ public final class Lab {
     public static Checked check(History history, Checker model) {
         String unfit = model.unfit(history);
         if (!unfit.isEmpty()) throw new IllegalArgumentException(unfit);
-        return UnreadChecks.noting(Checked.of(model.model(), model.check(history)).unlessInDoubt(model.model(), history));
+        return SweepChecks.settle(Checked.of(model.model(), model.check(history)), model.model(), history);
     }
 
     /** Every operation takes effect at one moment between its call and its return. */

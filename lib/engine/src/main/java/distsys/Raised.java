@@ -121,7 +121,9 @@ public final class Raised<N extends Node<?>> implements Shown {
             end = budget + "ended with " + faults + ", " + far + ".";
             lines.put(faults, "nothing found " + (steps < 0 ? "" : "in up to " + Plural.of(steps, "step")) + counts(now));
         } else {
-            exact &= now.isExhaustive() && now.explored().findings().stream().allMatch(f -> f.verdict() != Finding.Verdict.OPEN);
+            // A node that takes no part with so few faults leaves an invariant untested, but hides no violation.
+            exact &= now.isExhaustive() && now.explored().doubt().isEmpty() && now.explored().findings().stream()
+                    .allMatch(f -> f.verdict() != Finding.Verdict.OPEN || f.kind() == Claim.Kind.ALWAYS);
             Used most = now.space().used();
             known.put(shares, kinds.stream().map(k -> k.of(most)).toList());
             passed.add(shares);

@@ -68,11 +68,13 @@ public final class Run<N extends Node<?>> implements Shown {
     }
 
     /**
-     * When faults by role found no node to strike.
+     * What keeps a run from passing although it has not failed.
      *
-     * @param areExcused in a sweep, where another seed may have such a node
+     * @param missedRoles when faults by role found no node to strike
+     * @param areExcused  in a sweep, where another seed may have such a node
+     * @param refutation  what it is a counterexample to, if the simulator does not judge that itself; else empty
      */
-    record Misses(List<Duration> times, boolean areExcused) {}
+    record Reservations(List<Duration> missedRoles, boolean areExcused, String refutation) {}
 
     private final Outcome<N> outcome;
     private final Settings settings;
@@ -83,12 +85,12 @@ public final class Run<N extends Node<?>> implements Shown {
     /** Null for a live run. */
     private final Repeat<N> repeat;
     private final Escapes escapes;
-    private final Misses misses;
+    private final Reservations reservations;
     private Causality causality;
 
     private Run(Outcome<N> outcome, Settings settings, Source<N> source, Map<String, Long> laterSends, Repeat<N> repeat, Escapes escapes,
-                Misses misses) {
-        this.misses = misses;
+                Reservations reservations) {
+        this.reservations = reservations;
         this.escapes = escapes;
         this.repeat = repeat;
         this.outcome = outcome;
@@ -106,23 +108,31 @@ public final class Run<N extends Node<?>> implements Shown {
     }
 
     static <N extends Node<?>> Run<N> of(Outcome<N> outcome, Settings settings, Source<N> source, Map<String, Long> laterSends) {
-        return new Run<>(outcome, settings, source, laterSends, null, Escapes.NONE, new Misses(List.of(), false));
+        return new Run<>(outcome, settings, source, laterSends, null, Escapes.NONE, new Reservations(List.of(), false, ""));
     }
 
     Run<N> repeatedBy(Repeat<N> how) {
-        return new Run<>(outcome, settings, source, laterSends, how, escapes, misses);
+        return new Run<>(outcome, settings, source, laterSends, how, escapes, reservations);
     }
 
     Run<N> escaping(Escapes seen) {
-        return new Run<>(outcome, settings, source, laterSends, repeat, seen, misses);
+        return new Run<>(outcome, settings, source, laterSends, repeat, seen, reservations);
     }
 
-    Run<N> missing(Misses roles) {
-        return new Run<>(outcome, settings, source, laterSends, repeat, escapes, roles);
+    Run<N> missing(List<Duration> roles, boolean areExcused) {
+        return with(new Reservations(roles, areExcused, reservations.refutation));
+    }
+
+    Run<N> refuting(String sentence) {
+        return with(new Reservations(reservations.missedRoles, reservations.areExcused, sentence));
+    }
+
+    private Run<N> with(Reservations others) {
+        return new Run<>(outcome, settings, source, laterSends, repeat, escapes, others);
     }
 
     List<Duration> missedRoles() {
-        return misses.times;
+        return reservations.missedRoles;
     }
 
     static String missedRole(Duration at) {
@@ -150,7 +160,7 @@ public final class Run<N extends Node<?>> implements Shown {
 
     /** The same run, of whose nodes only the first {@code n} are to be looked at: those behind are no nodes of the program. */
     Run<N> first(int n, Source<N> repeating) {
-        return new Run<>(outcome.with(trace(), nodes().subList(0, n)), settings, repeating, laterSends, repeat, escapes, misses);
+        return new Run<>(outcome.with(trace(), nodes().subList(0, n)), settings, repeating, laterSends, repeat, escapes, reservations);
     }
 
     /**
@@ -508,7 +518,7 @@ public final class Run<N extends Node<?>> implements Shown {
      * @throws IllegalArgumentException if no call was recorded, or an operation has a value whose content cannot be read
      */
     public History history() {
-        return ClientCalls.of(trace(), Set.of(), scripts());
+        return withDoubt(ClientCalls.of(trace(), Set.of(), scripts()));
     }
 
     /**
@@ -516,7 +526,12 @@ public final class Run<N extends Node<?>> implements Shown {
      * {@code run.history(Refused.class)}
      */
     public History history(Class<?>... refusals) {
-        return ClientCalls.of(trace(), Arrays.stream(refusals).map(Canon::name).collect(Collectors.toSet()), scripts());
+        return withDoubt(ClientCalls.of(trace(), Arrays.stream(refusals).map(Canon::name).collect(Collectors.toSet()), scripts()));
+    }
+
+    private History withDoubt(History history) {
+        String doubt = failed() ? "" : doubt();
+        return doubt.isEmpty() ? history : new History(history.operations(), doubt.replaceFirst("^Cannot tell:", "In its run,"));
     }
 
     private Set<NodeId> scripts() {
@@ -635,17 +650,22 @@ public final class Run<N extends Node<?>> implements Shown {
      *                     struck, or a node uses a thread or real time. To accept such a run, ask {@link #failed} instead
      */
     public Run<N> orThrow() {
-        String doubt = unlessFailed().doubt();
+        String doubt = unlessFailed().reservations.refutation.isEmpty() ? doubt() : reservations.refutation;
         if (doubt.isEmpty()) return this;
         throw new NodeFailure(seed(), doubt, null);
     }
 
     /** Why a run without a failure cannot vouch for its claims; empty if it can. */
     private String doubt() {
-        if (!misses.areExcused && !misses.times.isEmpty()) return missedRole(misses.times.getFirst());
+        if (!reservations.areExcused && !missedRoles().isEmpty()) return missedRole(missedRoles().getFirst());
         if (!hasEndedUnasked()) return escapes.doubt();
-        return String.format(Locale.ROOT, "Cannot tell: the run was cut short at %s, by the default budget of %,d events. Choose its end "
-                + "with until(…) or events(n).", Times.text(outcome.end()), settings.events());
+        return String.format(Locale.ROOT, "Cannot tell: the run was cut short at %s, by the default budget of %,d events. End it earlier "
+                + "with until(…), or allow more with events(n).", Times.text(outcome.end()), settings.events());
+    }
+
+    /** When it ended, in nanoseconds, even if its trace was cut off. */
+    long end() {
+        return outcome.end();
     }
 
     private boolean hasEndedUnasked() {

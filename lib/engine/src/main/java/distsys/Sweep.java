@@ -218,13 +218,19 @@ public final class Sweep<N extends Node<?>> {
      * @throws Run.NodeFailure naming the first seed that does not
      */
     public Sweep<N> orThrow() {
-        return unlessAllMissed(results((Elsewhere.Sent<Run<N>, List<Duration>>) run -> run.orThrow().missedRoles()));
+        return unlessAllHave(results((Elsewhere.Sent<Run<N>, Gaps>) run -> new Gaps(run.orThrow().missedRoles(), false)));
     }
 
-    /** A fault by role may find nobody on some seeds, but if it never strikes, nothing has tested it. */
-    private Sweep<N> unlessAllMissed(List<List<Duration>> missedBySeed) {
-        for (Duration at : missedBySeed.getFirst()) {
-            if (missedBySeed.stream().allMatch(missed -> missed.contains(at))) throw new Run.NodeFailure(Run.missedRole(at), null);
+    /** What one seed has left untested. @param isVacuous whether nothing succeeded in the histories that were checked */
+    private record Gaps(List<Duration> missedRoles, boolean isVacuous) implements Serializable {}
+
+    /** A gap does no harm as long as another seed fills it. */
+    private Sweep<N> unlessAllHave(List<Gaps> bySeed) {
+        for (Duration at : bySeed.getFirst().missedRoles) {
+            if (bySeed.stream().allMatch(gaps -> gaps.missedRoles.contains(at))) throw new Run.NodeFailure(Run.missedRole(at), null);
+        }
+        if (bySeed.stream().allMatch(Gaps::isVacuous)) {
+            throw new Run.NodeFailure("Cannot tell: no operation succeeded on any seed, so nothing was checked.", null);
         }
         return this;
     }
@@ -237,14 +243,13 @@ public final class Sweep<N extends Node<?>> {
      * @throws Run.NodeFailure naming the first seed that fails
      */
     public Sweep<N> orThrow(Consumer<Run<N>> test) {
-        return unlessAllMissed(results((Elsewhere.Sent<Run<N>, List<Duration>>) run -> {
+        return unlessAllHave(results((Elsewhere.Sent<Run<N>, Gaps>) run -> {
             run.orThrow();
             try {
-                UnreadChecks.enforceIn(() -> test.accept(run));
+                return new Gaps(run.missedRoles(), SweepChecks.areVacuousIn(() -> test.accept(run)));
             } catch (RuntimeException | AssertionError e) {
                 throw new Run.NodeFailure(run.seed(), String.valueOf(Objects.requireNonNullElse(e.getMessage(), e)), e);
             }
-            return run.missedRoles();
         }));
     }
 

@@ -7,6 +7,7 @@ import static distsys.Lab.linearizable;
 import static distsys.Lab.ms;
 import static distsys.Lab.register;
 import static distsys.Lab.seconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -157,6 +159,42 @@ class CannotTellTest {
             throw new IllegalStateException("a bug");
         }).run();
         assertRefuses("Its run broke off", check(run.history(), linearizable(register()))::orThrow);
+        assertRefuses("Its run broke off",
+                check(run.history().only(_ -> true), linearizable(register()))::orThrow);
+    }
+
+    @Test void theHistoryOfARunInDoubt() {
+        Run<?> run = writer().crash(_ -> false, ms(1)).run();
+        assertRefuses("never struck", check(run.history(), linearizable(register()))::orThrow);
+    }
+
+    private static Cluster<Node<?>> writer() {
+        return cluster(1, Forgetful::new)
+                .client("c", c -> c.call(c.node(0), new Write(1), seconds(9))).until(seconds(1));
+    }
+
+    @Test void aSweepInWhichNothingEverSucceeds() {
+        Consumer<Run<Node<?>>> test = r -> check(r.history(), linearizable(register())).orThrow();
+        Sweep<Node<?>> unlucky = writer().loss(0.5).seeds(1, 20);
+        assertTrue(unlucky.count("no success", run -> !run.history().hasASuccess()).hits() > 0);
+        unlucky.orThrow(test);
+        assertRefuses("on any seed", () -> writer().crash(0, ms(0)).seeds(1, 3).orThrow(test));
+    }
+
+    @Test void aCounterexample() {
+        assertRefuses("“heads” fails", explore(1, Coin::new)
+                .always("heads", s -> s.node(0).side == 0).replay("heads")::orThrow);
+        assertRefuses("“never” was not met",
+                cluster(2, Idle::new).searchFaults("never", _ -> false).run()::orThrow);
+    }
+
+    @Test void aSearchWhoseGoalIsMetBeforeAScriptsWork() {
+        FaultSearch<?> search = cluster(2, Idle::new).client("late", c -> {
+            c.pause(seconds(30));
+            throw new IllegalStateException("a late bug");
+        }).searchFaults("fine", _ -> true).within(FaultModel.among(2).lastingAtMost(ms(100)));
+        assertRefuses("a late bug", search::orThrow);
+        assertEquals(List.of(), search.faults());
     }
 
     @Test void aTraceOfFewerNodes() {

@@ -162,19 +162,20 @@ public final class ClientCalls {
         for (Event e : trace.events()) if (e.node() != null) calls.take(e);
         History history = calls.recorder.history();
         if (history.size() == 0) throw new NoCalls(trace);
-        return new History(history.operations(), !trace.ofKind(Kind.FAIL).isEmpty());
+        return trace.ofKind(Kind.FAIL).isEmpty() ? history
+                : new History(history.operations(), "Its run broke off with a failure, which run.failure() describes.");
     }
 
     /** Why this history cannot pass a check, such as a call that could not be paired with a reply; empty if it can. */
     public static String doubt(History history) {
-        if (history.size() == 0) return "It has no operations, so nothing was checked.";
-        if (history.brokeOff()) return "Its run broke off with a failure, which run.failure() describes.";
-        String unpaired = unpaired(history);
-        return !unpaired.isEmpty() || history.operations().stream().anyMatch(Operation::isOk) ? unpaired
-                : "None of its operations succeeded, so nothing was checked.";
+        String flaw = flaw(history);
+        return flaw.isEmpty() && !history.hasASuccess() ? "None of its operations succeeded, so nothing was checked." : flaw;
     }
 
-    private static String unpaired(History history) {
+    /** The same, except that a history in which nothing succeeded has no flaw. */
+    public static String flaw(History history) {
+        if (history.size() == 0) return "It has no operations, so nothing was checked.";
+        if (!history.doubt().isEmpty()) return history.doubt();
         return history.operations().stream().filter(o -> o.isPending() && AMBIGUOUS.equals(o.output())).findFirst()
                 .map(o -> "The run does not show which reply answers " + o.process() + "'s " + o.f() + " (operation " + o.index()
                         + "). To settle it, " + NUMBERING + ", and send them with client.ask(…).").orElse("");

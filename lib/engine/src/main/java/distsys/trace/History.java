@@ -46,17 +46,17 @@ import java.util.function.Predicate;
  * related models. Events that are not client operations, such as the death of a node, are known only to the run itself.
  *
  * @param operations in the order of the calls; {@link Operation#index()} is the place in this list
- * @param brokeOff   whether a failure has ended its run. It can then show a violation, but it passes no check
+ * @param doubt      why its run vouches for nothing, as after a failure; else empty. It can then show a violation, but passes no check
  */
-public record History(List<Operation> operations, boolean brokeOff) {
+public record History(List<Operation> operations, String doubt) {
 
     public History {
         operations = List.copyOf(operations);
     }
 
-    /** The history of a run that has not failed. */
+    /** The history of a run that is not in doubt. */
     public History(List<Operation> operations) {
-        this(operations, false);
+        this(operations, "");
     }
 
     /**
@@ -105,6 +105,11 @@ public record History(List<Operation> operations, boolean brokeOff) {
         return operations.size();
     }
 
+    /** Whether any operation has succeeded. */
+    public boolean hasASuccess() {
+        return operations.stream().anyMatch(Operation::isOk);
+    }
+
     /** The operation with this index. */
     public Operation get(int index) {
         return operations.get(index);
@@ -121,7 +126,7 @@ public record History(List<Operation> operations, boolean brokeOff) {
     public History only(Predicate<? super Operation> kept) {
         var some = new ArrayList<Operation>();
         for (Operation o : operations) if (kept.test(o)) some.add(o.at(some.size(), o.called(), o.returned()));
-        return new History(some);
+        return new History(some, doubt);
     }
 
     /** What it had occasion to show: calls by function and outcome, contention, keys and values, reads that overlap writes. */

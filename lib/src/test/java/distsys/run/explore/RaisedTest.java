@@ -173,7 +173,10 @@ class RaisedTest {
     void shares() {
         for (int c = 0; c <= 2; c++) {
             for (int r = 0; r <= c; r++) {
-                for (int l = 0; c + r + l < 4; l++) assertTrue(booting(true).crashes(c).restarts(r).losses(l).holds("fine"), c + " crashes, " + r + " restarts, " + l + " lost");
+                for (int l = 0; c + r + l < 4; l++) {
+                    var fewer = booting(true).crashes(c).restarts(r).losses(l);
+                    assertTrue(fewer.isExhaustive() && !fewer.hasViolation(), c + " crashes, " + r + " restarts, " + l + " lost");
+                }
             }
         }
     }
@@ -196,7 +199,7 @@ class RaisedTest {
     private static int least(Exploration<Booting> e, int most) {
         for (int total = 0; total <= most; total++) {
             for (int c = 0; c <= total; c++) {
-                for (int r = 0; c + r <= total; r++) if (!e.crashes(c).restarts(r).losses(total - c - r).holds("never")) return total;
+                for (int r = 0; c + r <= total; r++) if (e.crashes(c).restarts(r).losses(total - c - r).hasViolation()) return total;
             }
         }
         return -1;

@@ -210,15 +210,23 @@ public final class Examination {
     private void missingFaults() {
         var missing = new LinkedHashSet<>(load.options.nemesis());
         for (Fault f : faults) {
-            if (Nemesis.killsAtOnce(f)) continue;
+            if (isIdleKill(f)) continue;
             if (load.hasBegun() && f.at().toNanos() < load.end() - load.began()) missing.remove(Nemesis.name(f));
         }
         if (missing.isEmpty()) return;
-        String why = load.options.nodes() == 1 && missing.equals(Set.of("partition")) ? ": one node cannot be cut off from others"
+        String why = missing.contains("kill") && faults.stream().anyMatch(this::isIdleKill)
+                ? ", except where it could do no harm, at the very start or end: try a shorter interval or a longer run"
+                : load.options.nodes() == 1 && missing.equals(Set.of("partition")) ? ": one node cannot be cut off from others"
                 : load.options.rhythm() == Nemesis.Rhythm.STEADY ? ": calm comes first, for " + Times.text(load.options.interval())
-                : faults.stream().anyMatch(Nemesis::killsAtOnce) ? ", except before the nodes had any state: try a longer run"
                 : ": try a longer run";
         trouble(Verdict.UNKNOWN, "there was no " + String.join(" and no ", missing) + ", which was asked for" + why);
+    }
+
+    /** A kill shows nothing if its node has no state yet, or gets no request afterwards. */
+    private boolean isIdleKill(Fault fault) {
+        boolean outlastsLoad = fault instanceof Fault.Crash && !load.workload.hasLast()
+                && (fault.until() == null || fault.until().toNanos() >= load.end() - load.began());
+        return outlastsLoad || Nemesis.killsAtOnce(fault);
     }
 
     private static Map<String, Object> counts(int[] kinds) {

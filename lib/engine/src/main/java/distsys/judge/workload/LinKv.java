@@ -80,6 +80,11 @@ final class LinKv extends Workload {
         return pair((Long) pair.get(0), Plain.of(value));
     }
 
+    /** Maelstrom ignores such a read as a failure, and so misses a store that forgets its keys. */
+    @Override Object outputOfError(Ask ask, int code) {
+        return ask.f().equals("read") && code == NO_SUCH_KEY ? pair((Long) ((List<?>) ask.value()).getFirst(), null) : null;
+    }
+
     /** A key may not have been written yet, and a few compare-and-sets may all name the wrong value. */
     @Override boolean mayRefuse(List<Operation> refused, Load load) {
         var writtenAt = new HashMap<Object, Integer>();

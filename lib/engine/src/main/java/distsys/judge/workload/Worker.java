@@ -210,6 +210,11 @@ public final class Worker implements Customer {
     private void failed(Desk desk, JsonNode error) {
         JsonNode number = error.path("code");
         int code = number.isInt() ? number.intValue() : -1;
+        Object output = load.workload.outputOfError(asked, code);
+        if (output != null) {
+            complete(desk, Outcome.OK, output, "");
+            return;
+        }
         detail.code = code;
         boolean definite = code == 1 || code >= 10 && code <= 12 || code == 14 || code >= 20 && code <= 22 || code == 30;
         boolean fails = load.workload.trustsErrors() && (definite || load.workload.isIdempotent(asked.f()));

@@ -109,6 +109,11 @@ public abstract class Workload {
         return false;
     }
 
+    /** The output that this error means, if it answers the request instead of refusing it; else null. */
+    Object outputOfError(Ask ask, int code) {
+        return null;
+    }
+
     /** Judges the responses that the clients got. */
     abstract Findings check(Load load);
 

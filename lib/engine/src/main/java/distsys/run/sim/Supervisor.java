@@ -5,6 +5,7 @@ import distsys.run.Outcome.Series;
 import distsys.run.Probe;
 import distsys.run.Samples;
 import distsys.run.Supervision;
+import distsys.run.world.Blame;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +46,8 @@ final class Supervisor<N extends Node<?>> {
             try {
                 if (!claim.holds().test(all)) return new Supervision.Violated(claim.name());
             } catch (RuntimeException e) {
-                String what = e.getClass().getSimpleName() + ": " + e.getMessage();
+                String what = e instanceof ClassCastException cast ? Blame.wrongClass(cast)
+                        : e.getClass().getSimpleName() + ": " + e.getMessage();
                 throw new IllegalStateException("“" + claim.name() + "” could not be judged: " + what, e);
             }
         }

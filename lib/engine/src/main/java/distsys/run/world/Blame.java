@@ -139,4 +139,10 @@ public final class Blame {
             return Canon.name(msg.getClass());
         }
     }
+
+    /** For a claim that has taken a node for one of another class. The JVM's remarks on modules and class loaders are left out. */
+    public static String wrongClass(ClassCastException e) {
+        return String.valueOf(e.getMessage()).replaceFirst(" \\(.*", "").replaceAll("class (\\S*[.$])?", "")
+                + ". It sees every node, including those that were added after it, so ask instanceof first";
+    }
 }

@@ -129,19 +129,19 @@ class RacesTest {
         assertTrue(text.contains("?      seeds") && !text.contains("✗"), text);
     }
 
-    static class EmptyStore extends Node<EmptyStore.Read> {
+    static class EmptyStore extends Node<EmptyStore.Cas> {
         static final int NO_SUCH_KEY = 20;
 
-        record Read(int msgId, int key) {}
+        record Cas(int msgId, int key) {}
 
-        @Override protected void receive(NodeId from, Read read) {
-            send(from, new Error(read.msgId(), NO_SUCH_KEY, "no such key"));
+        @Override protected void receive(NodeId from, Cas cas) {
+            send(from, new Error(cas.msgId(), NO_SUCH_KEY, "no such key"));
         }
     }
 
     @Test @DisplayName("requests that may all have been refused correctly get no cross")
     void undecidedRequests() {
-        String text = Lab.workload("lin-kv", EmptyStore::new).mix(1).requests(3).run().text();
+        String text = Lab.workload("lin-kv", EmptyStore::new).mix(0).requests(1).seed(2).run().text();
         assertTrue(text.contains("?      requests") && !text.contains("✗"), text);
     }
 
@@ -174,12 +174,14 @@ class RacesTest {
         }
     }
 
-    @Test @DisplayName("a kill before the nodes have any state tests nothing")
+    @Test @DisplayName("a kill at the very start or end tests nothing")
     void killAtOnce() {
         Options brief = IDS.withLatency(ms(1), "constant").withTime(ms(300))
                 .withNemesis(List.of("kill"), seconds(100), Nemesis.Rhythm.RANDOM);
         Examination run = InTheSimulator.run(brief.withNodes(5), Counting::new);
-        assertTrue(run.verdict() == Verdict.UNKNOWN && run.why().contains("before the nodes had any state"), run.why());
+        assertTrue(run.verdict() == Verdict.UNKNOWN && run.why().contains("where it could do no harm"), run.why());
+        LoadResult late = Lab.workload("unique-ids", Counting::new).time(seconds(2)).nemesis(seconds(1), "kill").run();
+        assertTrue(late.why().contains("where it could do no harm"), late::text);
     }
 
     @Test @DisplayName("a node without a client has no final read, so its state is not known")
@@ -187,6 +189,28 @@ class RacesTest {
         Options few = Options.of("broadcast").withNodes(2).withConcurrency(1).withTime(seconds(2));
         Examination run = InTheSimulator.run(few, WrongNodes.TellsOnce::new);
         assertTrue(run.verdict() == Verdict.UNKNOWN && run.why().contains("only 1 of the 2 nodes had a client"), run.why());
+    }
+
+    @Test @DisplayName("a read that finds no key is an answer, so a store that forgets its keys is caught")
+    void forgottenKey() {
+        LoadResult result = Lab.workload("lin-kv", Amnesiac::new).nodes(1).run();
+        assertTrue(result.why().contains("is not linearizable"), result::text);
+    }
+
+    /** Acknowledges every write, and stores nothing. */
+    static final class Amnesiac extends Node<Amnesiac.Request> {
+        sealed interface Request {}
+        record Read(int msgId) implements Request {}
+        record Write(int msgId) implements Request {}
+        record Cas(int msgId) implements Request {}
+
+        @Override protected void receive(NodeId from, Request request) {
+            send(from, switch (request) {
+                case Write(int id) -> new WriteOk(id);
+                case Read(int id) -> new Error(id, 20, "no such key");
+                case Cas(int id) -> new Error(id, 20, "no such key");
+            });
+        }
     }
 
     /** Forgets its count in a crash. */

@@ -40,7 +40,7 @@ public final class Guard {
             case Steps.StepsExhausted e -> "it " + e.excess() + "; a loop in it does not end";
             case StackOverflowError e -> Blame.overflow("a method");
             case OutOfMemoryError e -> "it asked for more memory than there is";
-            case ClassCastException e -> name + ": " + message + ". It sees every node, including those that were added after it";
+            case ClassCastException e -> Blame.wrongClass(e);
             case IllegalStateException e when message != null -> message;
             case IllegalArgumentException e when message != null -> message;
             default -> message == null ? name : name + ": " + message;

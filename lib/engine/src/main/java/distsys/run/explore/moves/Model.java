@@ -310,9 +310,10 @@ public final class Model {
 
     /** Why other results of {@code random().delay(…)} would lead to other states; empty if they would not. */
     public synchronized Optional<String> dependenceOnDelay() {
-        return dependsOnDelay < 0 ? Optional.empty() : Optional.of(ids.get(dependsOnDelay)
-                + " keeps or acts on the result of random().delay(…), of which only the shortest is explored; pass it straight to "
-                + "after(…), or choose with pick(…)");
+        if (dependsOnDelay < 0) return Optional.empty();
+        return Optional.of("what " + ids.get(dependsOnDelay) + " does depends on random().delay(…), of which only the shortest is "
+                + "explored; " + (scope.timersFifo() ? "leave out timersInOrder()" : "pass it straight to after(…)")
+                + ", or choose with pick(…)");
     }
 
     private Outcome outcome(int index, Local local, Cause cause, Stage.Result one, Stage.Result two) {
