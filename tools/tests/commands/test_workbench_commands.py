@@ -59,7 +59,7 @@ class Workbench(CommandTest):
         command = shlex.split(swept["sweep"]["command"])
         again = json.loads(self.course(*command[command.index("maelstrom"):], "--json", code=1).stdout)
         self.assertEqual(again["why"], swept["why"])
-        self.assertIn("note: No two requests overlapped", self.course(*ids, "--latency", "0").stdout)
+        self.assertIn("cannot tell. no two requests overlapped", self.course(*ids, "--latency", "0", code=2).stdout)
         self.assertIn("--latency is a number, not NaN", self.course(*ids, "--latency", "NaN", code=64).stderr)
         self.assertIn("at most ten years", self.course(*ids, "--latency", "1e30", code=64).stderr)
 

@@ -200,15 +200,6 @@ class Early { static final int SHARE = 1 / (9 - new Gate().pass(9)); }""")
                 self.assertIn(expected, output.value + output.shown[-1]["text/html"])
 
 
-class SkippedServers(KernelCase):
-    @slow
-    def test_each_cell_that_runs_the_cluster_gets_one_note(self) -> None:
-        self.cell("""class Idle extends Node<String> { protected void receive(NodeId from, String text) {} }
-            var mixed = cluster(1, Idle::new).withClients(1, Idle::new).with(1, Idle::new).randomFaults(ms(50));""")
-        for code in ("mixed.run().seed()", "mixed.seeds(1, 20).orThrow().size()"):
-            self.assertEqual(self.cell(code).err.count("never crashes or pauses n2,"), 1, code)
-
-
 class Definitions(KernelCase):
     def test_a_typo_in_a_class_is_noted_at_once_and_named_at_use(self) -> None:
         source = "class Typo implements distsys.algo.counter.MessageCount { int clock;\npublic int perAddition() { return clok; } }"

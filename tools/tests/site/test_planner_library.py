@@ -19,8 +19,8 @@ READ_ONLY = {
         searchFaults seed seeds shrink skew split strict until uplink with withClients withSplits withoutFields""",
     "Copyable": "clearCaches new validate with",
     "Exploration": """
-        always alwaysPossibly budget client clock cluster commands crashes crashesBetween cuts debug depth duplicates
-        duplicating eventually failed failure fifo finding generated hasError hasViolation holds html ignoring
+        always alwaysPossibly budget client clock cluster commands crashes crashesBetween crashing cuts debug depth
+        duplicates duplicating eventually failed failure fifo finding generated hasError hasViolation holds html ignoring
         isExhaustive losses monitor names necessity noOps orThrow orders play pointOfNoReturn profile raising replay restarts
         run sample settling sometimes spaceTime states symmetric text threads timeouts timersInOrder touch trace valence
         verdict view with within""",
