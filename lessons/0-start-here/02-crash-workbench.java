@@ -873,8 +873,8 @@ LoadResult withReads(int percent) { return hasty.rate(200).mix(Math.min(percent,
 withReads(100)          // the percentage of requests that are reads
 
 // %% [markdown]
-// Nothing was ever written, so every read fails with error 20, "no such key". If one kind of request never succeeds, the test cannot pass,
-// because otherwise a node could pass by refusing everything. These refusals are correct, so the verdict is "cannot tell" rather than
+// Nothing was ever written, so every read gets error 20, "no such key". A test in which no client reads what another wrote cannot pass,
+// because otherwise a node could pass by storing nothing. These answers are correct, so the verdict is "cannot tell" rather than
 // "not valid". Sometimes it is the test that needs fixing.
 
 // %% tags=["check"]
@@ -891,7 +891,7 @@ withReads(100)          // the percentage of requests that are reads
     var fast = hasty.rate(200).run().coverage();
     assert hasty.rate(2).run().coverage().readsDuringWrites() == 0 && Math.abs(fast.readsDuringWrites() - 0.75 * fast.reads()) < 5 : fast;
     assert found(1, 200) >= 75 && found(16, 200) <= 10 && found(1, 5) <= 10 : found(1, 200);
-    assert withReads(100).why().contains("not one of") && withReads(100).verdict().equals("unknown") : "only reads";
+    assert withReads(100).why().contains("nothing was tested") && withReads(100).verdict().equals("unknown") : "only reads";
     assert withReads(100).text().contains("?      valid") : "neither yes nor no";
     Supplier<TwoStep> fixed = () -> new TwoStep() {
         @Override void put(Caller c, int key, int value) {

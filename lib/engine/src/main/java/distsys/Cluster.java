@@ -37,6 +37,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -57,7 +58,8 @@ import java.util.stream.IntStream;
  * <p>Claims, probes and faults apply to the finished cluster, so it does not matter whether they come before or after a node. A function
  * of the nodes sees every node of the class that it was written for. Its last parameter, {@code N... type}, is how the compiler names that
  * class: leave it out. Only three things go by the order of the calls: the nodes' indices, {@link #machine(Machine)}, and the order of the
- * faults in the plan, on which a seed's draws depend.
+ * faults in the plan, on which a seed's draws depend. A function is refused if it cannot take a later node whose class is related to its
+ * own.
  *
  * <p>In the examples, {@code Chatter} and {@code Server} are node classes, and {@code run} is a {@link Run}.
  *
@@ -686,12 +688,18 @@ public final class Cluster<N extends Node<?>> {
         return new Supervision<>(List.of(), wanted.always(), List.of(), null);
     }
 
-    /** A search's run without faults, whose recovery begins once the scripts have ended or these steps are used up; null without scripts. */
-    FaultScript untilScriptsEnd(long steps) {
-        if (!scripted) return null;
+    /** What the scripts do in at most these steps and a day; empty if there are none. */
+    Optional<ScriptedWork> scriptedWork(long steps) {
+        if (!scripted) return Optional.empty();
         Predicate<List<N>> haveEnded = nodes -> nodes.stream().allMatch(node -> !(node instanceof Script) || Script.hasEnded(node));
-        Run<N> calm = wanting(claims().until(haveEnded)).events(steps).runQuietly(ownSeed());
-        return new FaultScript(ownSeed(), ownSeed(), List.of(), List.of(), List.of(), calm.end() + 1, steps);
+        Cluster<N> calm = wanting(claims().until(haveEnded)).events(steps).until(Duration.ofDays(1));
+        return Optional.of(new ScriptedWork(calm.runQuietly(ownSeed())));
+    }
+
+    /** Whether some fault strikes only if a node has a role, or a message a type. */
+    boolean hasSelectiveFaults() {
+        return supervision().aimed().stream().anyMatch(Supervision.Aimed::isByRole)
+                || settings.faults().stream().anyMatch(fault -> Run.typeStruckBy(fault) != null);
     }
 
     boolean hasClaims() {

@@ -502,7 +502,7 @@ public final class Exploration<N extends Node<?>> implements Shown {
         Finding fails = first(Finding.Verdict.FAILS), open = first(Finding.Verdict.OPEN);
         if (fails != null) throw new Run.NodeFailure(line(fails) + shortest(fails.trace()), null);
         if (explored().findings().isEmpty() && !explored().doubt().isEmpty()) {
-            throw new Run.NodeFailure("Cannot tell whether a handler can fail: " + explored().doubt() + ".", null);
+            throw new Run.NodeFailure("Cannot tell whether a handler can fail (" + explored().doubt() + ").", null);
         }
         if (open == null) return this;
         throw new Run.NodeFailure(line(open) + " Explore further, or accept a partial search by asking hasViolation() instead.", null);

@@ -51,6 +51,8 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
     private Result<Run<N>> result;
     /** Why runs without a failure prove nothing; empty if all of them were simulated whole. */
     private String doubt = "";
+    /** When the last fault of any run so far has ended, in nanoseconds. */
+    private long lastHealed;
 
     FaultSearch(Cluster<N> cluster, String goal, Predicate<? super List<N>> isMet, FaultModel model,
                 long steps) {
@@ -138,22 +140,26 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
         var searcher = new Searcher<Run<N>>((faults, _) -> attempt(faults), FaultSearch::kindOf);
         var chains = new Chains(cluster.ownSeed(), steps, steps / OUTAGE_SHARE);
         try (var _ = Prints.leftOut("while faults were tried")) {
-            Result<Run<N>> found = failureWithoutFaults().orElseGet(
+            Optional<ScriptedWork> work = cluster.scriptedWork(1 + steps / SCRIPTS_SHARE);
+            Result<Run<N>> found = work.flatMap(this::failureWithoutFaults).orElseGet(
                     () -> searcher.search(chains, Set.of(goal), Set.of(goal)).get(goal));
             if (found instanceof Passed<?> passed && !passed.couldStrike()) {
                 doubt = "Cannot tell: no fault had anything to strike, because the nodes "
                         + model.network() + " of the model send each other no message.";
             }
+            if (doubt.isEmpty()) doubt = work.map(done -> done.doubt(lastHealed)).orElse("");
             result = found instanceof Failed<Run<N>> failed ? shrunk(searcher, failed) : found;
         }
         return result;
     }
 
-    /** Other runs end as soon as the goal is met, which may be before a script's late work. */
-    private Optional<Result<Run<N>>> failureWithoutFaults() {
-        return Optional.ofNullable(cluster.untilScriptsEnd(1 + steps / SCRIPTS_SHARE))
-                .flatMap(calm -> Optional.ofNullable(attempt(calm).failures().get(goal))
-                        .map(run -> new Failed<>(1, calm, run)));
+    private Optional<Result<Run<N>>> failureWithoutFaults(ScriptedWork work) {
+        FaultScript calm = work.withoutFaults(model.recovery());
+        Run<N> run = attempt(calm).failures().get(goal);
+        lastHealed = 0;
+        // This run is longer than the others, so using up its events is no fault of the program.
+        if (run == null || !run.failed() && run.isCutShort()) return Optional.empty();
+        return Optional.of(new Failed<>(1, calm, run));
     }
 
     private Result<Run<N>> shrunk(Searcher<Run<N>> searcher, Failed<Run<N>> failed) {
@@ -173,6 +179,7 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
             return hasRecovered[0];
         });
         if (doubt.isEmpty()) doubt = run.escapes().doubt();
+        lastHealed = Math.max(lastHealed, faults.healed());
         boolean passes = hasRecovered[0] && !run.failed();
         return new Attempt<>(passes ? Map.of() : Map.of(goal, run), run.trace().total());
     }

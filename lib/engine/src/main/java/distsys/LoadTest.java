@@ -161,9 +161,14 @@ public final class LoadTest {
      * maelstrom test} begins at once and goes on at random times, as Maelstrom does.)
      *
      * <p>Short partitions hide a node that gives up too early. With four nodes or more, one partition in four is a ring, which leaves a
-     * path between any two nodes. The verdict mentions a fault that never struck.
+     * path between any two nodes. If a fault never strikes, the verdict is "cannot tell".
+     *
+     * @throws IllegalStateException if it leaves out a fault of an earlier call; without any faults, it removes them all
      */
     public LoadTest nemesis(Duration interval, String... faults) {
+        if (faults.length > 0 && !List.of(faults).containsAll(options.nemesis())) {
+            throw new IllegalStateException("a second nemesis(…) would replace the first; name all faults in one call");
+        }
         return with(options.withNemesis(List.of(faults), interval));
     }
 

@@ -50,8 +50,8 @@ record NodesOfType<N extends Node<?>>(Class<?> type, int known) implements Seria
 
     private void requireUnrelated(Class<?> hidden) {
         if (Collections.disjoint(FAMILY.get(hidden), FAMILY.get(type))) return;
-        throw new IllegalStateException("it takes only nodes of the class " + Canon.name(type)
-                + ", so it cannot see the related " + Canon.name(hidden)
+        throw new IllegalStateException("a function of the nodes takes only the class "
+                + Canon.name(type) + ", so it cannot see the related " + Canon.name(hidden)
                 + " that was added after it; move it after with(…)");
     }
 }

@@ -218,39 +218,27 @@ public final class Sweep<N extends Node<?>> {
      * @throws Run.NodeFailure naming the first seed that does not
      */
     public Sweep<N> orThrow() {
-        return unlessAllHave(results((Elsewhere.Sent<Run<N>, Gaps>) run -> new Gaps(run.orThrow().missedRoles(), false)));
-    }
-
-    /** What one seed has left untested. @param isVacuous whether nothing succeeded in the histories that were checked */
-    private record Gaps(List<Duration> missedRoles, boolean isVacuous) implements Serializable {}
-
-    /** A gap does no harm as long as another seed fills it. */
-    private Sweep<N> unlessAllHave(List<Gaps> bySeed) {
-        for (Duration at : bySeed.getFirst().missedRoles) {
-            if (bySeed.stream().allMatch(gaps -> gaps.missedRoles.contains(at))) throw new Run.NodeFailure(Run.missedRole(at), null);
-        }
-        if (bySeed.stream().allMatch(Gaps::isVacuous)) {
-            throw new Run.NodeFailure("Cannot tell: no operation succeeded on any seed, so nothing was checked.", null);
-        }
+        results((Elsewhere.Sent<Run<N>, Long>) run -> run.orThrow().seed());
         return this;
     }
 
     /**
      * This sweep, if no run fails, and {@code test} neither throws nor ignores a {@link Lab#check} that does not pass. Example:
-     * {@code cluster(3, Chatter::new).seeds(1, 1_000).orThrow(r ->
-     * check(r.history(), linearizable(register())).orThrow())}
+     * {@code cluster(3, Chatter::new).seeds(1, 1_000).orThrow(r -> check(r.history(), linearizable(register())).orThrow())}
      *
      * @throws Run.NodeFailure naming the first seed that fails
      */
     public Sweep<N> orThrow(Consumer<Run<N>> test) {
-        return unlessAllHave(results((Elsewhere.Sent<Run<N>, Gaps>) run -> {
+        List<Boolean> areVacuous = results((Elsewhere.Sent<Run<N>, Boolean>) run -> {
             run.orThrow();
             try {
-                return new Gaps(run.missedRoles(), SweepChecks.areVacuousIn(() -> test.accept(run)));
+                return SweepChecks.areVacuousIn(() -> test.accept(run));
             } catch (RuntimeException | AssertionError e) {
                 throw new Run.NodeFailure(run.seed(), String.valueOf(Objects.requireNonNullElse(e.getMessage(), e)), e);
             }
-        }));
+        });
+        if (areVacuous.contains(false)) return this;
+        throw new Run.NodeFailure("Cannot tell: no operation succeeded on any seed, so nothing was checked.", null);
     }
 
     /**
@@ -324,7 +312,18 @@ public final class Sweep<N extends Node<?>> {
 
     private <T> List<T> results(Function<Run<N>, T> f) {
         List<T> sent = master == null ? null : elsewhere(f);
-        return sent != null ? sent : bySeed(ofRun(cluster, f, includesFailures));
+        List<T> all = sent != null ? sent : bySeed(ofRun(cluster, f, includesFailures));
+        if (cluster.hasSelectiveFaults()) requireFaultsToStrike();
+        return all;
+    }
+
+    /** A fault may have nothing to strike on some seeds, but not on all. The first seed usually settles that. */
+    private void requireFaultsToStrike() {
+        try (var _ = Prints.leftOut("on these " + Plural.of(size(), "run"))) {
+            var always = new ArrayList<>(cluster.runQuietly(first).misses());
+            for (long seed = first + 1; seed <= last && !always.isEmpty(); seed++) always.retainAll(cluster.runQuietly(seed).misses());
+            if (!always.isEmpty()) throw new Run.NodeFailure(always.getFirst(), null);
+        }
     }
 
     private <T> List<T> bySeed(LongFunction<T> f) {

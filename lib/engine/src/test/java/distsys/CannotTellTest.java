@@ -14,6 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.model.Node;
 import distsys.model.NodeId;
+import distsys.run.Fault;
 import distsys.run.FaultModel;
 import distsys.run.FaultModel.Failure;
 import distsys.trace.History;
@@ -71,6 +72,25 @@ class CannotTellTest {
         }
 
         @Override protected void receive(NodeId from, String timeout) {}
+    }
+
+    static final class Racing extends Node<String> {
+        final boolean compares;
+        boolean isFirstLater;
+
+        Racing(boolean compares) {
+            this.compares = compares;
+        }
+
+        @Override protected void start() {
+            Duration first = random().delay(ms(1), ms(9));
+            Duration second = random().delay(ms(1), ms(9));
+            after(first, "first");
+            after(second, "second");
+            isFirstLater = compares && first.compareTo(second) > 0;
+        }
+
+        @Override protected void receive(NodeId from, String timer) {}
     }
 
     record Write(int value) {}
@@ -132,10 +152,18 @@ class CannotTellTest {
         assertRefuses("the fault at 1 ms never struck", never.run()::orThrow);
         assertRefuses("the fault at 1 ms never struck", never.seeds(1, 20)::orThrow);
         assertRefuses("never struck", () -> never.seeds(1, 20).orThrow(Run::orThrow));
+        assertRefuses("never struck", () -> never.seeds(1, 20).count("fails", Run::failed));
         Sweep<Coin> sometimes = cluster(1, Coin::new).crash(coin -> coin.side == 1, ms(1))
                 .seeds(1, 20);
         assertTrue(sometimes.count("spared", run -> run.faults().isEmpty()).hits() > 0);
         sometimes.orThrow().orThrow(Run::orThrow);
+    }
+
+    @Test void aFaultWhoseTypeNoMessageHas() {
+        var misspelt = writer().fault(new Fault.Late(ms(0), null, "Wrte", ms(1)));
+        assertRefuses("no message of its type \"Wrte\"", misspelt.run()::orThrow);
+        assertRefuses("no message of its type \"Wrte\"", misspelt.seeds(1, 3)::orThrow);
+        writer().fault(new Fault.Late(ms(0), null, "Write", ms(1))).seeds(1, 3).orThrow();
     }
 
     @Test void aRepeatableViolation() {
@@ -197,6 +225,18 @@ class CannotTellTest {
         assertEquals(List.of(), search.faults());
     }
 
+    @Test void aSearchWhoseFaultsEndBeforeAScriptBegins() {
+        var late = cluster(2, Idle::new).client("late", c -> {
+            c.pause(Duration.ofHours(1));
+            c.tell(c.node(0), "work");
+        });
+        assertRefuses("before late sent its first message", late.searchFaults("fine", _ -> true)
+                .within(FaultModel.among(2).lastingAtMost(ms(100))).steps(500)::orThrow);
+        cluster(2, Idle::new).client("slow", c -> {
+            while (true) c.pause(Duration.ofDays(30));
+        }).searchFaults("fine", _ -> true).steps(500).orThrow();
+    }
+
     @Test void aTraceOfFewerNodes() {
         Trace two = cluster(2, Idle::new).run().trace();
         assertThrows(IllegalArgumentException.class, () -> cluster(3, Idle::new).replay(two));
@@ -205,7 +245,14 @@ class CannotTellTest {
     @Test void anExploredDelayThatIsMoreThanATimeout() {
         assertRefuses("random().delay", explore(1, () -> new Timed(true))
                 .always("short", s -> s.node(0).millis < 280)::orThrow);
-        explore(1, () -> new Timed(false)).always("short", s -> s.node(0).millis < 280).orThrow();
+        var timed = explore(1, () -> new Timed(false)).always("short", s -> s.node(0).millis < 280);
+        timed.orThrow().timersInOrder().orThrow();
+    }
+
+    @Test void exploredDelaysThatAreComparedOrRace() {
+        assertRefuses("what n0 does depends", explore(1, () -> new Racing(true))::orThrow);
+        assertRefuses("the order of n0's timers",
+                explore(1, () -> new Racing(false)).orThrow().timersInOrder()::orThrow);
     }
 
     @Test void shrinkingKeepsTheNodesThatAClaimNeeds() {

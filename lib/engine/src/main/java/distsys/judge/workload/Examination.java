@@ -214,9 +214,12 @@ public final class Examination {
             if (load.hasBegun() && f.at().toNanos() < load.end() - load.began()) missing.remove(Nemesis.name(f));
         }
         if (missing.isEmpty()) return;
-        String why = missing.contains("kill") && faults.stream().anyMatch(this::isIdleKill)
-                ? ", except where it could do no harm, at the very start or end: try a shorter interval or a longer run"
-                : load.options.nodes() == 1 && missing.equals(Set.of("partition")) ? ": one node cannot be cut off from others"
+        if (missing.contains("kill") && faults.stream().anyMatch(this::isIdleKill)) {
+            trouble(Verdict.UNKNOWN, "nodes were killed only at the very start or end, where that can do no harm: try a shorter "
+                    + "interval or a longer run");
+            return;
+        }
+        String why = load.options.nodes() == 1 && missing.equals(Set.of("partition")) ? ": one node cannot be cut off from others"
                 : load.options.rhythm() == Nemesis.Rhythm.STEADY ? ": calm comes first, for " + Times.text(load.options.interval())
                 : ": try a longer run";
         trouble(Verdict.UNKNOWN, "there was no " + String.join(" and no ", missing) + ", which was asked for" + why);

@@ -4,6 +4,7 @@ import static distsys.Lab.ms;
 import static distsys.Lab.seconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.Lab;
@@ -179,9 +180,10 @@ class RacesTest {
         Options brief = IDS.withLatency(ms(1), "constant").withTime(ms(300))
                 .withNemesis(List.of("kill"), seconds(100), Nemesis.Rhythm.RANDOM);
         Examination run = InTheSimulator.run(brief.withNodes(5), Counting::new);
-        assertTrue(run.verdict() == Verdict.UNKNOWN && run.why().contains("where it could do no harm"), run.why());
+        assertTrue(run.verdict() == Verdict.UNKNOWN && run.why().contains("where that can do no harm"), run.why());
         LoadResult late = Lab.workload("unique-ids", Counting::new).time(seconds(2)).nemesis(seconds(1), "kill").run();
-        assertTrue(late.why().contains("where it could do no harm"), late::text);
+        assertTrue(late.why().contains("where that can do no harm"), late::text);
+        assertThrows(IllegalStateException.class, () -> ids(Counting::new).nemesis(ms(9), "kill").nemesis(ms(9), "pause"));
     }
 
     @Test @DisplayName("a node without a client has no final read, so its state is not known")

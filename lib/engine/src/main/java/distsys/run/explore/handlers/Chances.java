@@ -4,6 +4,7 @@ import distsys.model.Draws;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.function.IntPredicate;
 
 /** Draws as branches: a handler is run once for every sequence of answers it can get. */
 public final class Chances implements Draws {
@@ -22,8 +23,10 @@ public final class Chances implements Draws {
     /** Every draw of this run, {@code answer/bound} each, those without a choice included: the simulator counts them. */
     private final StringBuilder words = new StringBuilder();
     private int drawn;
-    /** Whether this run has asked for a delay, and whether it gets the longest instead of the shortest. */
-    boolean hasDrawnDelay, delaysAreLongest;
+    /** How many delays this run has asked for. */
+    int delays;
+    /** Which of them, counted from 0, are the longest instead of the shortest. */
+    IntPredicate isLongest = _ -> false;
 
     /** The first sequence: every draw gives its least value. */
     public void first() {
@@ -35,8 +38,7 @@ public final class Chances implements Draws {
 
     /** The same sequence once more. */
     void again() {
-        asked = drawn = 0;
-        hasDrawnDelay = false;
+        asked = drawn = delays = 0;
         words.setLength(0);
     }
 
@@ -108,8 +110,7 @@ public final class Chances implements Draws {
     /** Drawn without a choice, so that a replay counts the same draws. */
     @Override public Duration delay(Duration least, Duration most) {
         draw(1);
-        hasDrawnDelay = true;
-        return delaysAreLongest ? most : least;
+        return isLongest.test(delays++) ? most : least;
     }
 
     @Override public Duration delay(Duration least, Duration most, Duration step) {

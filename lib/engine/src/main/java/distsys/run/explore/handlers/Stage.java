@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -38,7 +39,12 @@ public final class Stage {
 
     /** What one run of a handler left. @param received the message as it is now @param drawn in a trace's words @param sentence what went wrong, or null */
     public record Result(Object received, Node<?> node, boolean up, List<Local.Timer> timers, TreeMap<String, Object> durable, TreeMap<String, Object> unsynced,
-                  int ticks, List<Object> heard, List<Sent> sent, int[] answers, String drawn, String sentence, Throwable thrown, List<Gap> gaps) {}
+                  int ticks, List<Object> heard, List<Sent> sent, int[] answers, String drawn, String sentence, Throwable thrown, List<Gap> gaps) {
+
+        public Result with(List<Local.Timer> others) {
+            return new Result(received, node, up, others, durable, unsynced, ticks, heard, sent, answers, drawn, sentence, thrown, gaps);
+        }
+    }
 
     /**
      * A place inside a handler at which its node may crash: after this many sends and syncs, of which {@code sent} were sends.
@@ -122,18 +128,18 @@ public final class Stage {
         }
     }
 
-    /** Whether the latest run has called {@code random().delay(…)}. */
-    public boolean hasDrawnDelay() {
-        return chances.hasDrawnDelay;
+    /** How often the latest run has called {@code random().delay(…)}. */
+    public int delaysDrawn() {
+        return chances.delays;
     }
 
-    /** The run with these draws, in which each delay is the longest that it may be. */
-    public Result withLongestDelays(int index, Local local, Cause cause, int[] answers) {
-        chances.delaysAreLongest = true;
+    /** The run with these draws, in which the chosen delays, counted from 0, are the longest that they may be. */
+    public Result withLongest(IntPredicate delays, int index, Local local, Cause cause, int[] answers) {
+        chances.isLongest = delays;
         try {
             return rerun(index, local, cause, answers, Journal.NONE);
         } finally {
-            chances.delaysAreLongest = false;
+            chances.isLongest = _ -> false;
         }
     }
 

@@ -24,6 +24,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -55,8 +56,8 @@ public final class Model {
     private final Encoder encoder = new Encoder();
     private final Watchman watchman = new Watchman(encoder);
 
-    /** The lowest index of a node whose state or messages depend on a drawn delay; -1 if there is none. */
-    private int dependsOnDelay = -1;
+    /** By index, the nodes in which a drawn delay changes more than a timer, and those in which it may change the order of timers. */
+    private final BitSet actsOnDelay = new BitSet(), ordersByDelay = new BitSet();
 
     private final Parcels parcels;
     private final Interner<Local> locals = new Interner<>();
@@ -281,9 +282,10 @@ public final class Model {
         calls++;
         var all = new ArrayList<Outcome>();
         var different = new HashSet<List<Object>>();
-        var withDelays = new ArrayList<Stage.Result>();
+        var withDelays = new ArrayList<Runnable>();
         stage.run(index, local, cause, (one, two) -> {
-            if (stage.hasDrawnDelay() && one.sentence() == null) withDelays.add(one);
+            int delays = stage.delaysDrawn();
+            if (delays > 0) withDelays.add(() -> compareDelays(index, local, cause, one, delays));
             // Draws that make no difference, such as how long a timer waits, are one outcome: the first that gives it.
             Outcome o = outcome(index, local, cause, one, two);
             if (o.draws().isEmpty() || different.add(o.effect())) all.add(o);
@@ -293,27 +295,40 @@ public final class Model {
                 if (different.add(halted.effect())) all.add(halted);
             }
         });
-        if (all.stream().allMatch(o -> o.sentence() == null)) withDelays.forEach(shortest -> compareDelays(index, local, cause, shortest));
+        if (all.stream().allMatch(o -> o.sentence() == null)) withDelays.forEach(Runnable::run);
         if (symmetry != null) symmetry.met(index, local, cause, all);
         return all;
     }
 
-    /** Only the shortest delay is explored, which is sound as long as nothing but a timer depends on it. */
-    private void compareDelays(int index, Local local, Cause cause, Stage.Result shortest) {
-        Stage.Result longest = stage.withLongestDelays(index, local, cause, shortest.answers());
-        byte[] key = key(index, shortest);
-        // A script's state is all that it has heard and drawn, so that always differs.
-        boolean isSame = longest.sentence() == null && Watchman.sameMessages(shortest, longest)
-                && (shortest.node() instanceof Script || encode(index, longest).wrote(key));
-        if (!isSame && (dependsOnDelay < 0 || index < dependsOnDelay)) dependsOnDelay = index;
+    /** Only the shortest delays are explored, which is sound if only timers depend on them. This tries each at its longest, and all. */
+    private void compareDelays(int index, Local local, Cause cause, Stage.Result shortest, int delays) {
+        byte[] key = key(index, shortest), timeless = key(index, shortest.with(withoutDelays(shortest.timers())));
+        for (int i = delays == 1 ? 0 : -1; i < delays; i++) {
+            int chosen = i;
+            Stage.Result other = stage.withLongest(delay -> chosen < 0 || delay == chosen, index, local, cause, shortest.answers());
+            // A script's state is all that it has heard and drawn, so that always differs.
+            boolean isScript = shortest.node() instanceof Script;
+            boolean isSame = other.sentence() == null && other.drawn().equals(shortest.drawn()) && Watchman.sameMessages(shortest, other)
+                    && (isScript || encode(index, other.with(withoutDelays(other.timers()))).wrote(timeless));
+            if (!isSame) actsOnDelay.set(index);
+            else if (!isScript && !encode(index, other).wrote(key)) ordersByDelay.set(index);
+        }
+    }
+
+    private static List<Local.Timer> withoutDelays(List<Local.Timer> timers) {
+        return timers.stream().map(timer -> timer.isWork() ? timer : new Local.Timer(timer.message(), 0, timer.frozen())).toList();
     }
 
     /** Why other results of {@code random().delay(…)} would lead to other states; empty if they would not. */
     public synchronized Optional<String> dependenceOnDelay() {
-        if (dependsOnDelay < 0) return Optional.empty();
-        return Optional.of("what " + ids.get(dependsOnDelay) + " does depends on random().delay(…), of which only the shortest is "
-                + "explored; " + (scope.timersFifo() ? "leave out timersInOrder()" : "pass it straight to after(…)")
-                + ", or choose with pick(…)");
+        String shortest = " depends on random().delay(…), of which only the shortest is explored; ";
+        if (!actsOnDelay.isEmpty()) {
+            return Optional.of("what " + ids.get(actsOnDelay.nextSetBit(0)) + " does" + shortest
+                    + "pass it straight to after(…), or choose with pick(…)");
+        }
+        return locals().stream().filter(local -> ordersByDelay.get(local.index) && local.timers.size() > 1)
+                .map(local -> local.index).min(Integer::compare).map(index -> "the order of " + ids.get(index) + "'s timers" + shortest
+                        + "leave out timersInOrder(), or choose with pick(…)");
     }
 
     private Outcome outcome(int index, Local local, Cause cause, Stage.Result one, Stage.Result two) {
