@@ -51,7 +51,7 @@ import java.util.function.Supplier;
  *   <li>{@code unique-ids}: only one id was given out.
  *   <li>{@code kafka}: no message was polled, or the last polls were still returning new messages after 10 s.
  *   <li>{@code lin-kv} and the transactions: no request read what another wrote.
- *   <li>{@code lin-kv}: all reads or all compare-and-sets were refused, but each refusal may be correct.
+ *   <li>{@code lin-kv}: all compare-and-sets were refused, but each refusal may be correct.
  * </ul>
  *
  * <h2>What clients accept</h2>

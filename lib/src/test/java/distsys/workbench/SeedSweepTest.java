@@ -137,7 +137,8 @@ class SeedSweepTest {
         assertEquals(Verdict.UNKNOWN, run.verdict());
         assertEquals(3, run.options().seed());
         assertTrue(run.why().startsWith("n0 (since "), run.why());
-        Examination killed = InTheSimulator.run(ids.withNemesis(List.of("kill"), Duration.ofSeconds(1)), () -> new Stalls(99));
+        Options kills = ids.withTime(Duration.ofSeconds(4)).withNemesis(List.of("kill"), Duration.ofSeconds(1));
+        Examination killed = InTheSimulator.run(kills, () -> new Stalls(99));
         assertFalse(killed.history().operations().getLast().isOk());
         assertEquals(Verdict.PASS, killed.verdict(), killed.why());
     }

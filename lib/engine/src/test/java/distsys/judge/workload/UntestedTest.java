@@ -186,10 +186,12 @@ class UntestedTest {
         }
     }
 
-    @Test @DisplayName("a register may refuse every read of a key that was never written, but not of one that was")
+    @Test @DisplayName("a register may deny that it has a key only if nobody has written it")
     void refusals() {
         Options kv = Options.of("lin-kv").withNodes(1).withRate(100).withTime(ofMillis(500));
-        assertVerdict(Verdict.UNKNOWN, "each refusal may be correct", InTheSimulator.run(kv.withReads(1), StoresNothing::new));
-        assertVerdict(Verdict.FAIL, "requests succeeded; the first", InTheSimulator.run(kv, StoresNothing::new));
+        assertVerdict(Verdict.UNKNOWN, "nothing was tested", InTheSimulator.run(kv.withReads(1), StoresNothing::new));
+        Options brief = kv.withReads(0).withTime(ofMillis(10));
+        assertVerdict(Verdict.UNKNOWN, "each refusal may be correct", InTheSimulator.run(brief, StoresNothing::new));
+        assertVerdict(Verdict.FAIL, "is not linearizable", InTheSimulator.run(kv, StoresNothing::new));
     }
 }

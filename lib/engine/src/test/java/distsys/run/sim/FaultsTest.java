@@ -285,7 +285,7 @@ class FaultsTest {
         String type = delivered(run(), 0, 1).getFirst().type();
         var some = run(new Fault.Late(ms(15), ms(35), type, ms(30)));
         assertEquals(List.of(12L, 42L, 52L, 52L, 62L, 62L), delivered(some, 0, 1).stream().map(e -> e.time() / 1_000_000).limit(6).toList());
-        var none = run(new Fault.Late(ms(15), ms(35), "Other", ms(30)));
+        var none = cluster(3, Beacon::new).latency(constant(ms(2))).fault(new Fault.Late(ms(15), ms(35), "Other", ms(30))).run(ms(105));
         assertEquals(delivered(run(), 0, 1).stream().map(Event::time).toList(), delivered(none, 0, 1).stream().map(Event::time).toList());
         assertThrows(IllegalArgumentException.class, () -> new Fault.Late(ms(0), null, "", ms(1)));
     }
