@@ -696,12 +696,6 @@ public final class Cluster<N extends Node<?>> {
         return Optional.of(new ScriptedWork(calm.runQuietly(ownSeed())));
     }
 
-    /** Whether some fault strikes only if a node has a role, or a message a type. */
-    boolean hasSelectiveFaults() {
-        return supervision().aimed().stream().anyMatch(Supervision.Aimed::isByRole)
-                || settings.faults().stream().anyMatch(fault -> Run.typeStruckBy(fault) != null);
-    }
-
     boolean hasClaims() {
         return !wanted.always().isEmpty();
     }

@@ -53,6 +53,8 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
     private String doubt = "";
     /** When the last fault of any run so far has ended, in nanoseconds. */
     private long lastHealed;
+    /** Whether the run without faults has missed the goal, once its scripts had ended. */
+    private boolean isMissedAfterScripts;
 
     FaultSearch(Cluster<N> cluster, String goal, Predicate<? super List<N>> isMet, FaultModel model,
                 long steps) {
@@ -159,6 +161,7 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
         lastHealed = 0;
         // This run is longer than the others, so using up its events is no fault of the program.
         if (run == null || !run.failed() && run.isCutShort()) return Optional.empty();
+        isMissedAfterScripts = !run.failed();
         return Optional.of(new Failed<>(1, calm, run));
     }
 
@@ -198,8 +201,11 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
                 ? "before the run had used up its events; allow more with .events(n)."
                 : "within " + Times.text(model.recovery())
                         + (faults().isEmpty() ? "." : " after the last fault.");
-        String what = run().failed() ? run().failure()
-                : "“" + goal + "” did not come true " + limit;
+        String missed = isMissedAfterScripts
+                ? "was not true in the end: not from " + Times.text(script().healed()) + " to "
+                        + Times.text(script().healed() + model.recovery().toNanos()) + "."
+                : "did not come true " + limit;
+        String what = run().failed() ? run().failure() : "“" + goal + "” " + missed;
         if (result() instanceof Unrepeatable) {
             return what + "\nThe same seed and faults did not repeat this, so the program depends"
                     + " on something outside the run: unseeded random numbers, the system clock,"

@@ -135,23 +135,9 @@ public final class Run<N extends Node<?>> implements Shown {
         return reservations.missedRoles;
     }
 
-    /** One verdict for each fault that had nothing to strike, because no node had its role or no message its type. */
-    List<String> misses() {
-        var misses = new ArrayList<String>();
-        for (Duration at : missedRoles()) {
-            misses.add("Cannot tell: the fault at " + Times.text(at) + " never struck, because no running node had its role then.");
-        }
-        for (Fault fault : faults()) {
-            String type = typeStruckBy(fault);
-            if (type == null || fault.at().toNanos() > end() || trace().isCutOff() || !trace().isWhole() || sent(type) > 0) continue;
-            misses.add("Cannot tell: a fault never struck, because no message of its type \"" + type + "\" was sent.");
-        }
-        return misses;
-    }
-
-    /** Null unless it strikes only the messages of one type. */
-    static String typeStruckBy(Fault fault) {
-        return fault instanceof Fault.OnArrival some ? some.type() : fault instanceof Fault.Late late ? late.type() : null;
+    /** Whether {@link #sent(String)} can answer. */
+    boolean countsAllSends() {
+        return laterSends != null || trace().isWhole();
     }
 
     Escapes escapes() {
@@ -672,7 +658,8 @@ public final class Run<N extends Node<?>> implements Shown {
 
     /** Why a run without a failure cannot vouch for its claims; empty if it can. */
     private String doubt() {
-        if (!reservations.areExcused && !misses().isEmpty()) return misses().getFirst();
+        String missed = reservations.areExcused ? "" : new MissedFaults().add(this).doubt();
+        if (!missed.isEmpty()) return missed;
         if (!hasEndedUnasked()) return escapes.doubt();
         return String.format(Locale.ROOT, "Cannot tell: the run was cut short at %s, by the default budget of %,d events. End it earlier "
                 + "with until(…), or allow more with events(n).", Times.text(outcome.end()), settings.events());

@@ -1,13 +1,17 @@
 package distsys;
 
+import distsys.model.NodeId;
 import distsys.run.Script;
 import distsys.run.search.FaultScript;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Times;
+import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * What a cluster's scripts do when nothing fails. A search's runs end as soon as the goal is met,
@@ -29,14 +33,24 @@ record ScriptedWork(Run<?> calm) {
      * @param healed when the last fault of any of its runs ended, in nanoseconds
      */
     String doubt(long healed) {
-        var senders = new HashSet<Integer>();
-        for (Event send : calm.trace().asFarAsKept().ofKind(Kind.SEND)) {
-            boolean isFirst = calm.node(send.node().index()) instanceof Script
-                    && senders.add(send.node().index());
-            if (isFirst && send.time() > healed) {
-                return "Cannot tell: all faults had ended before " + send.node()
-                        + " sent its first message, at " + Times.text(send.time())
-                        + "; let it begin sooner.";
+        Trace trace = calm.trace().asFarAsKept();
+        Map<NodeId, List<Event>> sends = trace.ofKind(Kind.SEND).stream()
+                .collect(Collectors.groupingBy(Event::node));
+        for (int index = 0; index < trace.nodes().size(); index++) {
+            if (!(calm.node(index) instanceof Script script)) continue;
+            NodeId id = trace.nodes().get(index);
+            List<Event> own = sends.getOrDefault(id, List.of());
+            // A script that loops never ends, but it keeps sending.
+            boolean isBusy = !own.isEmpty() && own.getLast().time() > trace.end() / 2;
+            if (!Script.hasEnded(script) && !isBusy) {
+                return "Cannot tell: " + id + " waits for longer than the search can follow, so"
+                        + " the rest of its script was not tested; let it wait less.";
+            }
+            var types = new HashSet<String>();
+            for (Event send : own) {
+                if (!types.add(send.type()) || send.time() <= healed) continue;
+                return "Cannot tell: all faults had ended before " + id + " sent its first "
+                        + send.type() + ", at " + Times.text(send.time()) + "; let it wait less.";
             }
         }
         return "";

@@ -156,11 +156,14 @@ public final class Sweep<N extends Node<?>> {
      */
     public double[] timeUntil(Duration from, Predicate<? super List<N>> reached) {
         try (var _ = Prints.leftOut("on these " + Plural.of(size(), "run"))) {
-            return LongStream.rangeClosed(first, last).mapToDouble(seed -> timeUntil(seed, from, reached)).toArray();
+            var missed = new MissedFaults();
+            double[] times = LongStream.rangeClosed(first, last).mapToDouble(seed -> timeUntil(seed, from, reached, missed)).toArray();
+            missed.throwIfAny();
+            return times;
         }
     }
 
-    private double timeUntil(long seed, Duration from, Predicate<? super List<N>> reached) {
+    private double timeUntil(long seed, Duration from, Predicate<? super List<N>> reached, MissedFaults missed) {
         AtomicBoolean isWatching = new AtomicBoolean(), isReached = new AtomicBoolean();
         // A nanosecond later, so that a fault at that very instant has happened.
         Run<N> run = cluster.fault(from.plusNanos(1), _ -> {
@@ -170,6 +173,7 @@ public final class Sweep<N extends Node<?>> {
             if (isWatching.get() && reached.test(nodes)) isReached.set(true);
             return isReached.get();
         }).runQuietly(seed).unlessFailed();
+        missed.add(run);
         if (!isReached.get()) return Double.POSITIVE_INFINITY;
         run.trace().requireAll("when it ended");
         return (run.trace().end() - from.toNanos()) / 1e6;
@@ -311,19 +315,22 @@ public final class Sweep<N extends Node<?>> {
     }
 
     private <T> List<T> results(Function<Run<N>, T> f) {
-        List<T> sent = master == null ? null : elsewhere(f);
-        List<T> all = sent != null ? sent : bySeed(ofRun(cluster, f, includesFailures));
-        if (cluster.hasSelectiveFaults()) requireFaultsToStrike();
-        return all;
-    }
-
-    /** A fault may have nothing to strike on some seeds, but not on all. The first seed usually settles that. */
-    private void requireFaultsToStrike() {
-        try (var _ = Prints.leftOut("on these " + Plural.of(size(), "run"))) {
-            var always = new ArrayList<>(cluster.runQuietly(first).misses());
-            for (long seed = first + 1; seed <= last && !always.isEmpty(); seed++) always.retainAll(cluster.runQuietly(seed).misses());
-            if (!always.isEmpty()) throw new Run.NodeFailure(always.getFirst(), null);
+        var missed = new MissedFaults();
+        List<T> all = master == null ? null : elsewhere(f);
+        if (all == null) {
+            all = bySeed(ofRun(cluster, run -> {
+                missed.add(run);
+                return f.apply(run);
+            }, includesFailures));
+        } else {
+            // Spark returns no runs. The first seed usually shows that every fault can strike.
+            try (var _ = Prints.leftOut("on these " + Plural.of(size(), "run"))) {
+                long seed = first;
+                while (seed <= last && !missed.add(cluster.runQuietly(seed)).doubt().isEmpty()) seed++;
+            }
         }
+        missed.throwIfAny();
+        return all;
     }
 
     private <T> List<T> bySeed(LongFunction<T> f) {

@@ -153,6 +153,7 @@ class CannotTellTest {
         assertRefuses("the fault at 1 ms never struck", never.seeds(1, 20)::orThrow);
         assertRefuses("never struck", () -> never.seeds(1, 20).orThrow(Run::orThrow));
         assertRefuses("never struck", () -> never.seeds(1, 20).count("fails", Run::failed));
+        assertRefuses("never struck", () -> never.seeds(1, 20).timeUntil(ms(1), _ -> false));
         Sweep<Coin> sometimes = cluster(1, Coin::new).crash(coin -> coin.side == 1, ms(1))
                 .seeds(1, 20);
         assertTrue(sometimes.count("spared", run -> run.faults().isEmpty()).hits() > 0);
@@ -163,6 +164,9 @@ class CannotTellTest {
         var misspelt = writer().fault(new Fault.Late(ms(0), null, "Wrte", ms(1)));
         assertRefuses("no message of its type \"Wrte\"", misspelt.run()::orThrow);
         assertRefuses("no message of its type \"Wrte\"", misspelt.seeds(1, 3)::orThrow);
+        assertRefuses("\"Wrte\"", misspelt.keeping(1).run()::orThrow);
+        assertRefuses("\"Wrte\"", writer().faults(seed -> seed == 1 ? List.of()
+                : List.of(new Fault.Late(ms(0), null, "Wrte", ms(1)))).seeds(1, 3)::orThrow);
         writer().fault(new Fault.Late(ms(0), null, "Write", ms(1))).seeds(1, 3).orThrow();
     }
 
@@ -230,11 +234,18 @@ class CannotTellTest {
             c.pause(Duration.ofHours(1));
             c.tell(c.node(0), "work");
         });
-        assertRefuses("before late sent its first message", late.searchFaults("fine", _ -> true)
+        assertRefuses("before late sent its first \"work\"", late.searchFaults("fine", _ -> true)
                 .within(FaultModel.among(2).lastingAtMost(ms(100))).steps(500)::orThrow);
-        cluster(2, Idle::new).client("slow", c -> {
-            while (true) c.pause(Duration.ofDays(30));
-        }).searchFaults("fine", _ -> true).steps(500).orThrow();
+        assertRefuses("slow waits for longer", cluster(2, Idle::new).client("slow", c -> {
+            c.tell(c.node(0), "hello");
+            c.pause(Duration.ofDays(30));
+        }).searchFaults("fine", _ -> true).steps(500)::orThrow);
+        cluster(2, Idle::new).client("busy", c -> {
+            while (true) {
+                c.tell(c.node(0), "work");
+                c.pause(ms(10));
+            }
+        }).searchFaults("fine", _ -> true).steps(2_000).orThrow();
     }
 
     @Test void aTraceOfFewerNodes() {
@@ -250,7 +261,13 @@ class CannotTellTest {
     }
 
     @Test void exploredDelaysThatAreComparedOrRace() {
-        assertRefuses("what n0 does depends", explore(1, () -> new Racing(true))::orThrow);
+        assertRefuses("random().delay", explore(1, () -> new Timed(true))
+                .sometimes("long", s -> s.node(0).millis > 200)::orThrow);
+        assertRefuses("random().delay", explore(1, Idle::new).client("c", c -> {
+            c.pause(c.random().delay(ms(1), ms(9)));
+            c.tell(c.node(0), "work");
+        })::orThrow);
+        assertRefuses("what n0 does may depend", explore(1, () -> new Racing(true))::orThrow);
         assertRefuses("the order of n0's timers",
                 explore(1, () -> new Racing(false)).orThrow().timersInOrder()::orThrow);
     }

@@ -68,6 +68,7 @@ public final class Examination {
         List<String> untested = stats();
         availability();
         untested.forEach(why -> trouble(Verdict.UNKNOWN, why));
+        int gaps = untested.size() + (findings.why().equals(Consistency.NOTHING_READ) ? 1 : 0);
         if (findings.verdict() == Verdict.UNKNOWN) trouble(Verdict.UNKNOWN, load.workload.name() + ": " + findings.why());
         net();
         var workload = new LinkedHashMap<String, Object>();
@@ -79,8 +80,9 @@ public final class Examination {
         if (verdict == Verdict.PASS) {
             missingFaults();
             overlap();
-            hasOnlyGaps = verdict != Verdict.PASS;
+            gaps = troubles.size();
         }
+        hasOnlyGaps = verdict == Verdict.UNKNOWN && gaps == troubles.size();
         conclude();
         results.put("seed", load.options.seed());
     }
@@ -99,7 +101,7 @@ public final class Examination {
         conclude();
     }
 
-    /** Whether it has passed, or lacks only what another seed may supply: requests that overlap, or a fault that was asked for. */
+    /** Whether it has passed, or lacks only what another seed may supply: requests that succeed or overlap, or a fault that was asked for. */
     boolean isSound() {
         return verdict == Verdict.PASS || hasOnlyGaps;
     }

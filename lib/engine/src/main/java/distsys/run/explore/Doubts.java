@@ -19,10 +19,10 @@ final class Doubts {
 
     /** The same finding, or "not known" in place of a proof that is in doubt. */
     static Finding about(Finding found, Model model) {
-        // An example is a real run, whatever else was missed.
-        if (found.verdict() != Finding.Verdict.HOLDS || found.kind() == Claim.Kind.SOMETIMES) {
-            return found;
-        }
+        // An example or a counterexample is a real run, whatever else was missed.
+        Finding.Verdict aboutAllStates = found.kind() == Claim.Kind.SOMETIMES
+                ? Finding.Verdict.FAILS : Finding.Verdict.HOLDS;
+        if (found.verdict() != aboutAllStates) return found;
         Optional<String> doubt = uncontrolled(model);
         if (found.kind() == Claim.Kind.ALWAYS) doubt = doubt.or(() -> bystander(model));
         return doubt.map(why -> new Finding(found.claim(), found.kind(), Finding.Verdict.OPEN,

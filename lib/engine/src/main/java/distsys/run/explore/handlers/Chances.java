@@ -4,7 +4,7 @@ import distsys.model.Draws;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Locale;
-import java.util.function.IntPredicate;
+import java.util.function.IntToDoubleFunction;
 
 /** Draws as branches: a handler is run once for every sequence of answers it can get. */
 public final class Chances implements Draws {
@@ -25,8 +25,8 @@ public final class Chances implements Draws {
     private int drawn;
     /** How many delays this run has asked for. */
     int delays;
-    /** Which of them, counted from 0, are the longest instead of the shortest. */
-    IntPredicate isLongest = _ -> false;
+    /** For each of them, counted from 0, where it lies between the shortest (0) and the longest (1). */
+    IntToDoubleFunction stretch = _ -> 0;
 
     /** The first sequence: every draw gives its least value. */
     public void first() {
@@ -110,7 +110,7 @@ public final class Chances implements Draws {
     /** Drawn without a choice, so that a replay counts the same draws. */
     @Override public Duration delay(Duration least, Duration most) {
         draw(1);
-        return isLongest.test(delays++) ? most : least;
+        return least.plusNanos((long) (most.minus(least).toNanos() * stretch.applyAsDouble(delays++)));
     }
 
     @Override public Duration delay(Duration least, Duration most, Duration step) {

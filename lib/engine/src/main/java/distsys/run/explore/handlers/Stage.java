@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import java.util.function.IntPredicate;
+import java.util.function.IntToDoubleFunction;
 import java.util.function.Supplier;
 
 /**
@@ -133,13 +133,13 @@ public final class Stage {
         return chances.delays;
     }
 
-    /** The run with these draws, in which the chosen delays, counted from 0, are the longest that they may be. */
-    public Result withLongest(IntPredicate delays, int index, Local local, Cause cause, int[] answers) {
-        chances.isLongest = delays;
+    /** The run with these draws, in which each delay, counted from 0, lies there between its shortest (0) and its longest (1). */
+    public Result stretched(IntToDoubleFunction stretch, int index, Local local, Cause cause, int[] answers) {
+        chances.stretch = stretch;
         try {
             return rerun(index, local, cause, answers, Journal.NONE);
         } finally {
-            chances.isLongest = _ -> false;
+            chances.stretch = _ -> 0;
         }
     }
 

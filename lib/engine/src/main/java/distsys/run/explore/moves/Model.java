@@ -56,6 +56,9 @@ public final class Model {
     private final Encoder encoder = new Encoder();
     private final Watchman watchman = new Watchman(encoder);
 
+    /** Where between its shortest (0) and its longest (1) a drawn delay is tried again. The inner values are not round on purpose. */
+    private static final double[] STRETCHES = {0.382, 0.618, 1};
+
     /** By index, the nodes in which a drawn delay changes more than a timer, and those in which it may change the order of timers. */
     private final BitSet actsOnDelay = new BitSet(), ordersByDelay = new BitSet();
 
@@ -300,18 +303,23 @@ public final class Model {
         return all;
     }
 
-    /** Only the shortest delays are explored, which is sound if only timers depend on them. This tries each at its longest, and all. */
+    /** Only the shortest delays are explored, which is sound if only timers depend on them. This stretches each alone, and all. */
     private void compareDelays(int index, Local local, Cause cause, Stage.Result shortest, int delays) {
+        // A script can keep the value in a local variable, where no comparison sees it.
+        if (shortest.node() instanceof Script) actsOnDelay.set(index);
+        if (actsOnDelay.get(index)) return;
         byte[] key = key(index, shortest), timeless = key(index, shortest.with(withoutDelays(shortest.timers())));
         for (int i = delays == 1 ? 0 : -1; i < delays; i++) {
-            int chosen = i;
-            Stage.Result other = stage.withLongest(delay -> chosen < 0 || delay == chosen, index, local, cause, shortest.answers());
-            // A script's state is all that it has heard and drawn, so that always differs.
-            boolean isScript = shortest.node() instanceof Script;
-            boolean isSame = other.sentence() == null && other.drawn().equals(shortest.drawn()) && Watchman.sameMessages(shortest, other)
-                    && (isScript || encode(index, other.with(withoutDelays(other.timers()))).wrote(timeless));
-            if (!isSame) actsOnDelay.set(index);
-            else if (!isScript && !encode(index, other).wrote(key)) ordersByDelay.set(index);
+            for (double stretch : STRETCHES) {
+                int chosen = i;
+                Stage.Result other = stage.stretched(delay -> chosen < 0 || delay == chosen ? stretch : 0, index, local, cause,
+                        shortest.answers());
+                boolean isSame = other.sentence() == null && other.drawn().equals(shortest.drawn())
+                        && Watchman.sameMessages(shortest, other)
+                        && encode(index, other.with(withoutDelays(other.timers()))).wrote(timeless);
+                if (!isSame) actsOnDelay.set(index);
+                else if (!encode(index, other).wrote(key)) ordersByDelay.set(index);
+            }
         }
     }
 
@@ -321,10 +329,10 @@ public final class Model {
 
     /** Why other results of {@code random().delay(…)} would lead to other states; empty if they would not. */
     public synchronized Optional<String> dependenceOnDelay() {
-        String shortest = " depends on random().delay(…), of which only the shortest is explored; ";
+        String shortest = " may depend on random().delay(…), of which only the shortest is explored; ";
         if (!actsOnDelay.isEmpty()) {
             return Optional.of("what " + ids.get(actsOnDelay.nextSetBit(0)) + " does" + shortest
-                    + "pass it straight to after(…), or choose with pick(…)");
+                    + "in a node, pass it straight to after(…); otherwise choose with pick(…)");
         }
         return locals().stream().filter(local -> ordersByDelay.get(local.index) && local.timers.size() > 1)
                 .map(local -> local.index).min(Integer::compare).map(index -> "the order of " + ids.get(index) + "'s timers" + shortest
