@@ -124,7 +124,9 @@ final class Outage {
                 .withUntil(asked().plusMillis(500));
         Outcome<Node<?>> first = trial.run(n, settings, nodes);
         boolean onlyTicks = first.ending() == Outcome.Ending.BUDGET && !isStorm(first);
-        outcome = onlyTicks ? trial.run(n, settings.withEvents(TICKING_EVENTS), nodes) : first;
+        // Retries that never stop lose no value, and are charged elsewhere. Unlike a storm, they let the run get past its faults.
+        boolean onlyRetries = first.ending() == Outcome.Ending.BUDGET && world == World.LOSSY && first.end() > WHOLE.toNanos();
+        outcome = onlyTicks || onlyRetries ? trial.run(n, settings.withEvents(TICKING_EVENTS), nodes) : first;
     }
 
     static Outage of(Trial<Node<?>> trial, World world) {
