@@ -47,6 +47,15 @@ export class JupyterLab {
     await this.page.route(/\/api\/sessions\?/, (route) => route.request().method() === 'POST' || route.continue());
   }
 
+  /** Makes these code cells count as the course's own in every lesson. */
+  async addToLesson(cells) {
+    const built = cells.map(({ id, source }) => ({ id, source, role: '', outputs: [], awaits: [], withholds: [] }));
+    await this.page.route(/\/distsys\/lessons\//, async (route) => {
+      const json = await (await route.fetch()).json();
+      await route.fulfill({ json: { ...json, cells: [...json.cells, ...built] } });
+    });
+  }
+
   async showWithoutKernel(path) {
     await this.withholdKernels();
     await this.show(path);

@@ -20,5 +20,5 @@ async function load(...modules) {
   }
 }
 
-export const [{ analyze }, { parse }, { snippetsOf }, { Ledger }, { planAroundRealSystems }] = await load(
+export const [{ analyze }, { divided, parse }, { snippetsOf }, { Ledger }, { planAroundRealSystems }] = await load(
   'needs.js', 'snippets.js', 'syntax.js', 'ledger.js', 'real-systems.js');

@@ -28,7 +28,7 @@ from .desk import desk, importing, progress, review, schedule
 from .install import first_start, kernel, library
 
 lessons = cache(contents.lessons)  # the desk, too, is updated only when the server starts
-RECORDED = ("lessons", "levels", "attempts")  # the parts of progress.json that a page may add to
+RECORDED = ("lessons", "levels", "attempts", "review")  # the parts of progress.json that a page may add to
 
 
 def notebooks() -> list[str]:
@@ -57,7 +57,7 @@ def catalog() -> dict[str, Any]:
 def saved() -> dict[str, Any]:
     """What progress.json has, including the code that passed each stage."""
     noted = progress.read(DESK / "progress.json")
-    return {name: progress.part(noted, name) for name in ("exercises", "review", *RECORDED)}
+    return {name: progress.part(noted, name) for name in ("exercises", *RECORDED)}
 
 
 def record(facts: progress.Part) -> None:
@@ -96,16 +96,6 @@ class ReviewHandler(APIHandler):
     async def get(self) -> None:
         try:
             self.finish({"items": await asyncio.to_thread(due, self.day(), self.get_query_argument("seen", None))})
-        except (Failure, OSError) as failure:
-            self.finish({"problem": str(failure)})
-
-    @authenticated
-    @authorized
-    async def post(self) -> None:
-        is_right = self.get_query_argument("isRight") == "true"
-        try:
-            await asyncio.to_thread(review.record, DESK, self.get_query_argument("id"), self.day(), is_right)
-            self.finish({})
         except (Failure, OSError) as failure:
             self.finish({"problem": str(failure)})
 
@@ -214,7 +204,9 @@ def load(server: ServerApp) -> None:
     if kernel.is_pending():
         hold_back_kernels(server)
     paths = {notebook: (DESK / notebook).relative_to(top).as_posix() for notebook in notebooks()}
-    server.web_app.settings.setdefault("page_config_data", {})["distsysLessons"] = paths
+    config = server.web_app.settings.setdefault("page_config_data", {})
+    config["distsysLessons"] = paths
+    config["distsysDesk"] = f"{server.base_url} {DESK}"  # one address may serve several desks in turn, and each has its own drafts
     base = url_path_join(server.base_url, "distsys")
     server.web_app.add_handlers(".*$", [(f"{base}/lessons/(.+)", LessonHandler), (f"{base}/progress", ProgressHandler),
                                         (f"{base}/exercises/(catalog|saved|questions)", ExercisesHandler),

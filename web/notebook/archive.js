@@ -1,13 +1,15 @@
 // All of a learner's work as one zip, laid out like a desk. tools/course/desk/importing.py imports it into an installed course.
 import './jszip.js';
 import { baseOf, brought, findBase, keepOld, lessonAt, oldCopies, withBase } from './bases.js';
-import { combine, writtenAside } from './combine.js';
+import { text, writtenAside } from './cell-text.js';
+import { combine } from './combine.js';
 import { saveAll } from './copy.js';
 import { joined } from './merge.js';
 import { counted, notice, offerDownload } from './notice.js';
+import { facts, progressText } from './record.js';
 import { isRewritten } from './rewriting.js';
 import { PROGRESS, answer, bytesOf, jsonIn, notebookIn, put, saves, stored, transaction } from './storage.js';
-import { text, update } from './update.js';
+import { update } from './update.js';
 
 const { JSZip } = globalThis;
 const MOST_BYTES = 200_000_000, MOST_FILES = 5_000;
@@ -33,8 +35,9 @@ async function asCopy(record, given) {
 export async function downloadAll() {
   try {
     const zip = new JSZip(), unsaved = await saveAll();
-    // The latest answers may still be waiting to be written. If storage is blocked, so are locks.
-    await navigator.locks?.request(PROGRESS, () => {}).catch(() => {});
+    await facts.keeper.recover();
+    await facts.keeper.save();
+    if (facts.unsaved()) unsaved.push({ path: PROGRESS, format: 'text', content: await progressText() });
     const saved = await savedFiles().catch(problem => unsaved.length ? [] : Promise.reject(problem)), records = [...saved, ...unsaved];
     if (!records.length) return notice('archive', 'You have not saved any work in this browser yet.');
     for (const record of records) {
@@ -151,7 +154,10 @@ async function add(all) {
   const messenger = new BroadcastChannel(saves.name);
   for (const { path } of records) messenger.postMessage(path);
   const named = new Intl.ListFormat('en').format(both.length > 4 ? [...both.slice(0, 3), 'others'] : both);
-  return [`Imported ${counted(records.length, 'file')}.`,
+  facts.others.postMessage('saved');
+  const hasWork = records.some(({ path }) => path === PROGRESS || theirs.get(path));
+  return [hasWork ? `Imported ${counted(records.length, 'file')}.`
+    : `This zip has no lessons and no progress. Its ${counted(records.length, 'file')} went to the notebook’s file browser.`,
     named && `Both versions of ${named} were kept. The imported one is in use; the lesson shows the other above it.`,
     renamed && 'Where a name was already in use, “(imported)” was added.'].filter(Boolean).join(' ');
 }

@@ -1,22 +1,6 @@
 // Combines two copies of the same version of a notebook. This is tools/course/desk/combine.py; test_tab.py keeps the two equal.
-import { same, text } from './update.js';
-
-const NOTE = {
-  code: '// You also wrote this version of the cell below, in another tab or copy.\n',
-  markdown: '*You also wrote this version of the cell below, in another tab or copy.*\n\n',
-  raw: '',
-};
-
-export const says = cell => cell && `${cell.cell_type}\n${text(cell)}`;
-
-/** If `combine` has set this cell aside, what the learner wrote in it; otherwise null. */
-export function writtenAside(cell) {
-  const note = NOTE[cell.cell_type];
-  return note && text(cell).startsWith(note) ? text(cell).slice(note.length) : null;
-}
-
-/** The cell with this source, under the note that marks it as another version of the cell below. */
-export const setAside = (cell, source) => ({ ...cell, source: NOTE[cell.cell_type] + source, metadata: {} });
+import { says, setAside, text } from './cell-text.js';
+import { same } from './update.js';
 
 /** `cells`, with each of `others` that they lack placed after its predecessor. */
 export function order(cells, others) {

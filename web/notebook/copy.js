@@ -2,16 +2,19 @@
 import { keep } from '../assets/offline.js';
 import { baseOf, brought, findBase, isLesson, keepOld, lessonAt, oldCopies, resembles, withBase } from './bases.js';
 import { combine } from './combine.js';
+import { draftNames } from './draft.js';
+import { editsSince, withEdits } from './edits.js';
+import { Keeper } from './keeper.js';
 import { counted, notice, offerDownload, withdraw } from './notice.js';
 import { carry, homes, oldName } from './rewriting.js';
 import { answer, notebookIn, put, saves, transaction } from './storage.js';
 import { same, update } from './update.js';
 
-/** In milliseconds. Further typing does not put the save off. */
-const SAVE_DELAY = 1_000, RETRY_DELAY = 5_000;
 /** So that work can be downloaded offline, too. */
-const FOR_DOWNLOADS = ['archive.js', 'jszip.js', 'merge.js'].map(file => new URL(file, import.meta.url).href);
+const FOR_DOWNLOADS = ['archive.js', 'jszip.js'].map(file => new URL(file, import.meta.url).href);
 const copies = new Set();
+/** A draft's name is this and its notebook's path, since one origin may have several sites. */
+const SITE = `${new URL('./', import.meta.url).pathname} notebook `;
 
 /** The record of a lesson that the site no longer has, if `lesson` is the same one under a new name. */
 async function predecessor(store, lesson) {
@@ -43,34 +46,33 @@ async function inherit(path, lesson) {
 }
 
 export class Copy {
-  /** How many changes the editor has reported, and how many of them are saved. */
-  changes = 0;
-  saved = 0;
-  timer = null;
+  /** The cells that a save in progress writes; null if there is none. */
+  sent = null;
 
   /**
-   * `editor` has a `path`; `read()`, which returns the notebook as it is shown; `show(cells)`; and `onSaved()`.
-   * If it `warnsEarly`, the learner hears that saving fails even before they have changed anything.
-   * `lesson` is the site's version, if there is one.
+   * `editor` has a `path`; `read()`, which returns the notebook as it is shown; `cells()`, which returns only its cells, perhaps without
+   * outputs; `show(cells)`; and `onSaved()`. If it `warnsEarly`, the learner hears that saving fails even before they have changed
+   * anything. `lesson` is the site's version, if there is one.
    */
   constructor(editor, lesson) {
     this.editor = editor;
     /** What the editor showed after the last save. Whatever differs from it is this tab's change. */
     this.seen = editor.read();
-    this.ready = this.queue = this.open(lesson);
-    const listeners = new AbortController(), listen = (target, type, act) => target.addEventListener(type, act, listeners);
-    listen(saves, 'message', ({ data }) => data === editor.path && this.save());
-    listen(document, 'visibilitychange', () => this.isUnsaved && this.save());
-    listen(window, 'beforeunload', event => this.isUnsaved && (this.save(), event.preventDefault()));
+    this.keeper = new Keeper(SITE + editor.path, this);
+    this.keeper.addEventListener('change', () => this.report());
+    this.opening = this.open(lesson);
+    this.ready = this.save().then(() => this.keeper.recover());
+    const hear = ({ data }) => data === editor.path && this.save();
+    saves.addEventListener('message', hear);
     copies.add(this);
     this.close = () => {
       copies.delete(this);
-      listeners.abort();
-      clearTimeout(this.timer);
+      saves.removeEventListener('message', hear);
+      this.keeper.close();
     };
   }
 
-  get isUnsaved() { return this.saved < this.changes; }
+  get isUnsaved() { return this.keeper.isUnsaved; }
 
   get notebook() { return withBase(this.editor.read(), this.base, this.editor.path); }
 
@@ -82,42 +84,51 @@ export class Copy {
     const saved = await transaction('readonly', async store => notebookIn(await answer(store.get(path)))).catch(() => null);
     /** For a saved copy that does not state its base. */
     this.likelyBase = saved ? await findBase(path, saved, lesson) : this.base;
-    await this.exchange(lesson);
+    return lesson;
   }
 
   changed() {
-    if (this.isShowing) return;
-    this.changes++;
-    this.timer ??= setTimeout(() => this.save(), SAVE_DELAY);
+    if (!this.isShowing) this.keeper.changed();
   }
 
   /** Saves this tab's changes and shows those of others. */
-  save() {
-    clearTimeout(this.timer);
-    this.timer = null;
-    return this.queue = this.queue.then(() => this.exchange());
+  save() { return this.keeper.save(); }
+
+  unsaved() {
+    const edits = editsSince([this.seen.cells, this.sent].filter(Boolean), this.editor.cells());
+    return edits.length ? edits : null;
   }
 
-  async exchange(lesson) {
-    try {
-      const { changes, seen, wrote } = await transaction('readwrite', store => this.merge(store, lesson));
-      Object.assign(this, { saved: changes, seen });
-      if (wrote) saves.postMessage(this.editor.path);
-      if (wrote) this.isKept ??= keep(FOR_DOWNLOADS);
-      if (!this.isUnsaved) this.editor.onSaved();
-      withdraw('saving');
-    } catch (problem) {
-      if (this.isUnsaved || this.editor.warnsEarly) this.alarm(problem);
-      if (this.isUnsaved) this.timer ??= setTimeout(() => this.save(), RETRY_DELAY);
-    }
+  recover(edits) {
+    const { cells, both } = withEdits(this.editor.read().cells, edits);
+    this.show(cells);
+    if (both) this.tellBoth(both);
+  }
+
+  /** Only the first exchange brings in the site's version of the lesson. */
+  async exchange() {
+    const { opening } = this;
+    this.opening = null;
+    const lesson = await opening;
+    const { seen, wrote } = await transaction('readwrite', store => this.merge(store, lesson)).finally(() => { this.sent = null; });
+    this.seen = seen;
+    if (wrote) saves.postMessage(this.editor.path);
+    if (wrote) this.isKept ??= keep(FOR_DOWNLOADS);
+  }
+
+  report() {
+    const { problem } = this.keeper;
+    if (!problem) withdraw('saving');
+    else if (this.isUnsaved || this.editor.warnsEarly) this.alarm(problem);
+    if (!problem && !this.isUnsaved) this.editor.onSaved();
   }
 
   /** Nothing waits between reading the editor and showing the result, so no keystroke can fall in between. */
   async merge(store, lesson) {
     const { editor } = this, own = await answer(store.get(editor.path)), record = !own && lesson ? await predecessor(store, lesson) : own;
     const shelf = { store, path: editor.path, kept: await oldCopies(store, editor.path) };
-    const { changes } = this, mine = editor.read(), saved = notebookIn(record);
-    if (!saved && !this.isUnsaved) return { changes, seen: mine };
+    const mine = editor.read(), saved = notebookIn(record);
+    if (!saved && !this.isUnsaved) return { seen: mine };
     const was = saved ? baseOf(saved) ?? this.likelyBase : this.base, base = was && (lesson?.cells ?? was);
     const oldFile = saved && keepOld(shelf, saved, was, base);
     // A tab that was open during the rewrite goes on editing the earlier edition.
@@ -137,9 +148,14 @@ export class Copy {
     else if (base) notice('update', 'This lesson has been updated. Your work is still being saved; reload to see the new version.');
     if (oldFile) this.tellRewrite(oldName(editor.path, was));
     else if (isUpdated && isCurrent) this.tellUpdate(updated.both);
-    if (both) notice('both', `You changed ${counted(both, 'cell')} here and in another tab. Both versions were kept.`);
-    return { changes, seen: editor.read(), wrote };
+    if (both) this.tellBoth(both);
+    const seen = editor.read();
+    this.sent = seen.cells;
+    this.keeper.redraft();
+    return { seen, wrote };
   }
+
+  tellBoth(count) { notice('both', `You changed ${counted(count, 'cell')} here and in another tab. Both versions were kept.`); }
 
   show(cells) {
     this.isShowing = true;
@@ -165,22 +181,36 @@ export class Copy {
   alarm(problem) {
     const why = problem.name === 'QuotaExceededError' ? 'the browser’s storage is full' : 'the browser is blocking this site’s storage';
     const download = () => offerDownload(this.editor.path.split('/').at(-1), new Blob([JSON.stringify(this.notebook, null, 1)]));
-    console.warn(problem);
     notice('saving', `Your work is not being saved, because ${why}. Download it before you leave.`,
       { alarm: true, actions: { 'Download this notebook': download } });
   }
 }
 
+/** Saves a notebook that no editor shows, with the drafts that closed tabs have left of it. */
+async function saveUnseen(path, notebook, lesson) {
+  let { cells } = notebook;
+  const editor = { path, read: () => ({ ...notebook, cells }), cells: () => cells, show(shown) { cells = shown; }, onSaved() {} };
+  const copy = new Copy(editor, lesson);
+  await copy.ready;
+  if (copy.isUnsaved) await copy.save();
+  if (!copy.isUnsaved) copy.close();  // otherwise it keeps trying
+}
+
 /** Merges the site's version of a lesson into the saved copy, if there is one. Promises that version. */
 export async function bringUpToDate(path) {
-  const lesson = await lessonAt(path), copy = lesson && new Copy({ path, read: () => lesson, show() {}, onSaved() {} }, lesson);
-  await copy?.ready;
-  copy?.close();
+  const lesson = await lessonAt(path);
+  if (lesson) await saveUnseen(path, lesson, lesson);
   return lesson;
 }
 
-/** Saves what this tab has open. Promises, as records, the notebooks for which that has failed. */
+/** Saves what this tab has open, and what closed tabs have left. Promises, as records, the notebooks for which that has failed. */
 export async function saveAll() {
+  for (const name of await draftNames()) {
+    const path = name.slice(SITE.length);
+    if (!name.startsWith(SITE) || await bringUpToDate(path)) continue;
+    const saved = await transaction('readonly', async store => notebookIn(await answer(store.get(path)))).catch(() => null);
+    if (saved) await saveUnseen(path, saved);
+  }
   await Promise.all([...copies].map(copy => copy.save()));
   return [...copies].filter(copy => copy.isUnsaved).map(copy => ({ path: copy.editor.path, format: 'json', content: copy.notebook }));
 }

@@ -1,7 +1,8 @@
 // Brings a learner's work into a lesson that has been rewritten.
 // This is tools/course/desk/rewriting.py; test_rewriting.py keeps the two equal.
+import { text } from './cell-text.js';
 import { combine } from './combine.js';
-import { key, origins, same, text, update } from './update.js';
+import { key, origins, same, update } from './update.js';
 
 const UNTAGGED = 2;
 const GRADED = /^grade\("([\w-]+)",\s*(\w+)\.class\)$/, OWN_RUN = /^(questions|answers)\("([\w-]+)"/;

@@ -1,12 +1,12 @@
 // How JupyterLite saves. By itself it would let a second tab or a rename overwrite a notebook, and never update a lesson.
 import { lessonAt, resembles } from './bases.js';
-import { says } from './combine.js';
 import { bringUpToDate, Copy } from './copy.js';
+import { FACT_EVENTS } from './facts.js';
 import { notice } from './notice.js';
+import { notebookOf, showCells, textsIn } from './shared-cells.js';
 import { answer, notebookIn, transaction } from './storage.js';
-import { text } from './update.js';
 
-const copies = new WeakMap(), ids = new WeakMap();
+const copies = new WeakMap();
 /** By path, as they were when their notebooks were loaded. */
 const lessons = new Map();
 
@@ -16,46 +16,14 @@ export async function opened(context) {
   await (await copies.get(context)).ready;
 }
 
-/** Cut, undo and paste leave two cells with one id. The newer gets another, here and in what is saved. */
-function idsOf(shared) {
-  const taken = new Set(shared.cells.map(cell => ids.get(cell)));
-  return shared.cells.map(cell => {
-    for (let number = 0; !ids.has(cell); number++) {
-      const id = number ? `${cell.id.slice(0, 50)}-own-${number}` : cell.id;
-      if (!taken.has(id)) taken.add(ids.set(cell, id).get(cell));
-    }
-    return ids.get(cell);
-  });
-}
-
-/** Touches only the cells that differ, so that the cursor stays where it is. `shared` is an ISharedNotebook of @jupyter/ydoc. */
-function show(shared, cells) {
-  const wanted = new Map(cells.map(cell => [cell.id, cell]));
-  for (const [index, id] of [...idsOf(shared).entries()].reverse()) {
-    if (wanted.get(id)?.cell_type !== shared.getCell(index).cell_type) shared.deleteCell(index);
-  }
-  for (const [index, cell] of cells.entries()) {
-    const at = ids.get(shared.getCell(index)) === cell.id ? index : idsOf(shared).indexOf(cell.id);
-    if (at < 0) shared.insertCell(index, cell);
-    else if (at !== index) shared.moveCell(at, index);
-    const own = shared.getCell(index);
-    ids.set(own, cell.id);  // a move makes a new object
-    if (says(own) === says(cell)) continue;
-    own.setSource(text(cell));
-    own.setOutputs?.(cell.outputs);
-  }
-}
-
 function copyOf(context) {
   const { model } = context;
   model.sharedModel.nbformat_minor = 5;  // below that, toJSON leaves the ids out
   return new Copy({
     get path() { return context.path; },
-    read() {
-      const notebook = model.toJSON();
-      return { ...notebook, cells: idsOf(model.sharedModel).map((id, index) => ({ ...notebook.cells[index], id })) };
-    },
-    show: cells => show(model.sharedModel, cells),
+    read: () => notebookOf(model),
+    cells: () => textsIn(model.sharedModel),
+    show: cells => showCells(model.sharedModel, cells),
     onSaved() { model.dirty = false; },
     warnsEarly: true,
   }, lessons.get(context.path));
@@ -76,6 +44,7 @@ function keepNotebook(context) {
   // What is loaded may be another version of the lesson, and is not a change that this tab has made.
   context.revert = async () => {
     await revert();
+    copy.keeper.discard();
     copy.close();
     await start();
   };
@@ -138,7 +107,7 @@ export const savingPlugin = ({ IMainMenu }) => ({
     app.docRegistry.addWidgetExtension('Notebook', { createNew: (_, context) => void (copies.has(context) || keepNotebook(context)) });
     app.docRegistry.addWidgetExtension('Editor', { createNew: (_, context) => keepText(context, contents) });
     addCommands(app, menu);
-    for (const type of ['distsys-answered', 'distsys-level-solved', 'distsys-record', 'distsys-attempt-wanted']) {
+    for (const type of FACT_EVENTS) {
       addEventListener(type, event => import('./record.js').then(({ hear }) => hear(event)));
     }
   },

@@ -1,5 +1,6 @@
 // Brings a lesson's new version into a learner's copy.
 // This is tools/course/desk/merge.py, which explains it; test_tab.py keeps the two equal.
+import { text } from './cell-text.js';
 
 const ALIKE = 0.5;
 const NOTE = {
@@ -8,7 +9,6 @@ const NOTE = {
   raw: '',
 };
 
-export const text = cell => [cell.source ?? ''].flat().join('');
 export const same = (one, other) => JSON.stringify(one) === JSON.stringify(other);
 const trimmed = cell => text(cell).trim().split(/\r\n?|\n/).map(line => line.trimEnd()).join('\n');
 /** Cells with equal keys say the same. */

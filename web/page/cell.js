@@ -148,8 +148,13 @@ export class Cell {
     hear();
     this.shownFor = signature;
     if (cell) {
-      hear('error', { text: `This cell needs a cell ${cell.place ? 'above it' : 'in the notebook'}, which failed:\n${error}` });
-      if (cell.place) this.outputs.append(element('a', { href: `#${cell.place.id}` }, 'Go to that cell'));
+      hear('error', { text: `This cell needs a cell ${cell.place ? 'above it' : 'in the notebook'}, which failed or was stopped:\n${error}` });
+      const again = button('Run that cell again', () => {
+        this.runner.failures.forget(cell);
+        this.run();
+      });
+      const link = cell.place ? element('a', { href: `#${cell.place.id}` }, 'Go to that cell') : '';
+      this.outputs.append(element('p', { className: 'controls' }, link, again));
       cell.editor?.mark(error);
     }
     if (this.source === source) this.editor?.mark(!cell && error || '');

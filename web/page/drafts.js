@@ -1,7 +1,7 @@
 // What is written on a lesson's page is saved in the learner's copy of the notebook, so it is merged and downloaded with it.
-import { order, setAside, writtenAside } from './combine.js';
+import { setAside, text, writtenAside } from './cell-text.js';
+import { order } from './combine.js';
 import { Copy } from './copy.js';
-import { text } from './update.js';
 
 /** In the id of a version that the learner has knowingly replaced, as with a worked solution. */
 const KEPT = '-kept-';
@@ -15,6 +15,7 @@ export class Drafts {
     this.copy = new Copy({
       path,
       read: () => ({ ...lesson, cells: this.cells }),
+      cells: () => this.cells,
       show: cells => {
         this.cells = cells;
         onCells(cells);
@@ -22,6 +23,7 @@ export class Drafts {
       onSaved() {},
     }, lesson);
     this.ready = this.copy.ready;
+    this.keeper = this.copy.keeper;
   }
 
   write(id, source) {

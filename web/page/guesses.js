@@ -1,15 +1,17 @@
 // The questions on a lesson's page. The first guess counts, here and in the notebook, and unfolds its answer.
-import { factsOf, lock, lockedOption, onGuess, showOutcome } from './guess.js';
+import { PEEKED, factsOf, lock, lockedWord, onGuess, showOutcome } from './guess.js';
 import { progress, record } from './record.js';
 
 const lesson = document.querySelector('article').dataset.lesson, forms = [...document.querySelectorAll('.guess')];
 const isGuessed = name => Boolean(document.querySelector(`.locked input[name="${name}"]`));
 /** What the reader chose before this script had loaded. */
-const early = new Map(forms.map(form => [form, form.querySelector(':checked')]));
+const early = new Map(forms.map(form => [form, form.querySelector(':checked')?.dataset.word]));
 
-function reveal(form, option) {
-  lock(form, option);
-  for (const fold of document.querySelectorAll(`[data-answers~="${option.name}"]`)) {
+const foldsOf = form => document.querySelectorAll(`[data-answers~="${form.querySelector('input').name}"]`);
+
+function reveal(form, word) {
+  lock(form, word);
+  for (const fold of foldsOf(form)) {
     if (!fold.dataset.answers.split(' ').every(isGuessed)) continue;
     fold.open = true;
     fold.classList.add('guessed');
@@ -20,30 +22,35 @@ function reveal(form, option) {
 function earlier(form) {
   try {
     const word = localStorage.getItem(`distsys ${location.pathname} ${form.dataset.question}`);
-    return [...form.querySelectorAll('input')].find(option => option.value === word);
+    return [...form.querySelectorAll('input')].find(option => option.value === word)?.dataset.word;
   } catch {
     return undefined;
   }
 }
 
-async function guess(form, option) {
-  reveal(form, option);
-  await record(factsOf(form, option, lesson), all => !lockedOption(form, lesson, all));
-  reveal(form, lockedOption(form, lesson, await progress()) ?? option);  // another tab may have been first
+async function guess(form, word) {
+  reveal(form, word);
+  const first = lockedWord(form, lesson, await progress());
+  if (first) reveal(form, first);  // another tab was first
+  else record(factsOf(form.dataset.key, word, lesson));
 }
 
 export async function showGuesses() {
   const all = await progress();
   for (const form of forms.filter(one => !one.matches('.locked'))) {
-    const known = lockedOption(form, lesson, all), option = earlier(form) ?? early.get(form);
+    const known = lockedWord(form, lesson, all), word = earlier(form) ?? early.get(form);
     if (known) reveal(form, known);
-    else if (option) await guess(form, option);
+    else if (word) await guess(form, word);
   }
 }
 
 for (const form of forms) {
-  onGuess(form, option => {
-    guess(form, option);
+  onGuess(form, word => {
+    guess(form, word);
     showOutcome(form);
   });
+  for (const fold of foldsOf(form)) {
+    // After the click has opened the fold, or it would close it again.
+    fold.querySelector('summary').addEventListener('click', () => setTimeout(() => form.matches('.locked') || guess(form, PEEKED)));
+  }
 }

@@ -1,11 +1,11 @@
 // Turns a lesson's page into a place to work: its cells run, and what the reader writes is saved in their copy of the notebook.
 import { moved } from '../assets/pictures.js';
+import { text } from './cell-text.js';
 import { Cell } from './cell.js';
 import { order } from './combine.js';
 import { Drafts } from './drafts.js';
 import { ExerciseLinks } from './exercise-links.js';
 import { Runner, savesData } from './runner.js';
-import { text } from './update.js';
 import { showVersions } from './versions.js';
 import { WrittenForm, boxesIn } from './written.js';
 
@@ -67,7 +67,7 @@ function showAnswers(saved) {
 /** The form replaces the page's own box, the table of a summary's boxes, and the fold with our answer. */
 function addForm(area) {
   const { id, dataset: { cell }, parentElement: question, nextElementSibling: fold } = area, boxes = boxesIn(question);
-  const form = new WrittenForm(boxes, fold, words => drafts.write(cell, words || prompt(cell)));
+  const form = new WrittenForm(boxes, fold, words => drafts.write(cell, words || prompt(cell)), drafts.keeper);
   form.element.id = id;
   form.element.dataset.cell = cell;
   area.replaceWith(form.element);
@@ -77,7 +77,7 @@ function addForm(area) {
 
 function addedCell(saved) {
   if (notebook.cells.some(one => one.id === saved.id)) return null;
-  if (!added.has(saved.id)) added.set(saved.id, { id: saved.id, original: null });
+  if (!added.has(saved.id)) added.set(saved.id, { id: saved.id, original: null, isAdded: true });
   return Object.assign(added.get(saved.id), { source: text(saved) });
 }
 

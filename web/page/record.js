@@ -1,16 +1,17 @@
 // The learner's progress.json (docs/progress.md), which the pages share with the notebook.
+import { Facts } from './facts.js';
 import { joined, merge } from './merge.js';
 import { notice, withdraw } from './notice.js';
 import { overview } from './progress.js';
 import settings from './settings.js';
 import { PROGRESS, answer, bytesOf, put, transaction } from './storage.js';
 
-/** The text that could not be saved. It is added to the next one that can. */
-let unsaved = null;
+const NOT_SAVED = 'Your guesses and points are not saved yet, because the browser’s storage is full or blocked.';
+const NOT_UNDERSTOOD = 'This is not saved yet, because progress.json is damaged or of a later version. Run any cell to learn more.';
 
 async function textIn(store) {
-  const record = await answer(store.get(PROGRESS)), text = record ? new TextDecoder().decode(bytesOf(record)) : null;
-  return unsaved && understood(text) ? JSON.stringify(joined(understood(text), JSON.parse(unsaved)), null, 2) : text;
+  const record = await answer(store.get(PROGRESS));
+  return record ? new TextDecoder().decode(bytesOf(record)) : null;
 }
 
 /** Null if it is damaged or of a later version. The kernel tells the learner about that, so here it is left alone. */
@@ -23,9 +24,25 @@ function understood(text) {
   }
 }
 
-/** Promises the file's text; null if there is none. */
-export const progressText = () => transaction('readonly', textIn).catch(() => unsaved);
-export const progress = async () => understood(await progressText()) ?? {};
+const savedText = () => transaction('readonly', textIn).catch(() => null);
+
+export const facts = new Facts(`${new URL('./', import.meta.url).pathname} progress`, {
+  read: async () => understood(await savedText()) ?? {},
+  add: some => rewrite(text => {
+    if (!understood(text)) throw new SyntaxError(NOT_UNDERSTOOD);
+    return JSON.stringify(joined(some, understood(text)), null, 2);
+  }),
+});
+facts.keeper.addEventListener('change', ({ target: { problem } }) => !problem ? withdraw('progress')
+  : notice('progress', problem instanceof SyntaxError ? NOT_UNDERSTOOD : NOT_SAVED));
+
+/** Promises the file's text, with what is not saved yet; null if there is none. */
+export async function progressText() {
+  await facts.ready;
+  const unsaved = facts.unsaved(), text = await savedText();
+  return unsaved && understood(text) ? JSON.stringify(joined(unsaved, understood(text)), null, 2) : text;
+}
+export const progress = () => facts.read();
 /** What `./course progress --json` prints, for the route with this id if one is given. */
 export async function standing(route) {
   const all = await progress();
@@ -33,61 +50,23 @@ export async function standing(route) {
   return { ...rest, where: where && { ...where, at: String(all.lessons[where.lesson].at) } };
 }
 
-/** The changes that wait for the current write to end; null if there are none. */
-let waiting = null, writing = Promise.resolve();
-
-/** `change(text)` returns the new text. Typing outruns the storage, and a reload drops a backlog, so waiting changes share a write. */
+/** `change(text)` returns the new text. The lock is that of files.js. */
 function rewrite(change) {
-  if (!waiting) {
-    const changes = waiting = [];
-    const writeAll = () => {
-      waiting = null;
-      return rewriteNow(text => changes.reduce((sofar, next) => next(sofar), text));
-    };
-    writing = writing.then(writeAll, writeAll);
-  }
-  waiting.push(change);
-  return writing;
-}
-
-/** The lock is that of files.js. */
-async function rewriteNow(change) {
   const write = () => transaction('readwrite', async store => {
     const before = await textIn(store), after = change(before);
-    if (after !== before || unsaved) put(store, PROGRESS, 'text', after);
+    if (after !== before) put(store, PROGRESS, 'text', after);
   });
-  try {
-    await (navigator.locks ? navigator.locks.request(PROGRESS, write) : write());
-    if (unsaved) withdraw('progress');
-    unsaved = null;
-  } catch {
-    unsaved = change(await progressText());
-    notice('progress', 'Your guesses and points are not being saved, because the browser’s storage is full or blocked.');
-  }
-  dispatchEvent(new Event('distsys-progress'));
+  return navigator.locks ? navigator.locks.request(PROGRESS, write) : write();
 }
 
-/** Merges `facts`, an object in the file's format, into it. `isNew(progress)` says whether they are still wanted. */
-export const record = (facts, isNew = () => true) => rewrite(text => {
-  const all = understood(text);
-  if (!all) notice('progress', 'This was not saved, because progress.json is damaged or of a later version. Run any cell to learn more.');
-  return all && isNew(all) ? JSON.stringify(merge(undefined, facts, all), null, 2) : text;
-});
-
-const HEARERS = {
-  'distsys-answered': ({ id, day, isRight }) => record({ review: { [id]: { [day]: isRight } } }),
-  'distsys-level-solved': id => record({ levels: { [id]: { solved: true } } }),
-  'distsys-record': record,
-  'distsys-attempt-wanted': async restore => restore(await progress()),
-};
-
-/** A listener for the events of problems, levels and the review. */
-export const hear = ({ type, detail }) => HEARERS[type](detail);
+/** Adds an object in the file's format to it. */
+export const record = some => facts.add(some);
+export const hear = event => facts.hear(event);
 
 /** Saves a file that the kernel has written. It was given the progress `base`, which another tab may have changed since. */
-export function keepKernels(name, text, base) {
+export async function keepKernels(name, text, base) {
   if (name !== PROGRESS) return transaction('readwrite', async store => put(store, name, 'text', text)).catch(() => {});
-  return rewrite(theirs => {
+  await rewrite(theirs => {
     const [mine, saved] = [text, theirs].map(understood);
     if (!mine || !saved) return text;
     // The kernel notes each cell as the learner's place, and the last cell is also what finishes a lesson without exercises.
@@ -96,5 +75,6 @@ export function keepKernels(name, text, base) {
       if (cell && last.startsWith(cell) && mine.lessons?.[lesson]) mine.lessons[lesson].cell = cell;
     }
     return JSON.stringify(merge(understood(base) ?? {}, mine, saved), null, 2);
-  });
+  }).catch(() => understood(text) && record(understood(text)));
+  return dispatchEvent(new Event('distsys-progress'));
 }

@@ -1,4 +1,5 @@
 // Runs a page's cells in any order, each after those that it needs, and runs ahead while the reader reads.
+import { Failures } from './failures.js';
 import { Ledger } from './ledger.js';
 import { analyze } from './needs.js';
 import { plain } from './outputs.js';
@@ -21,6 +22,7 @@ export class Runner {
   /** The kernel's `worker`, the `ledger` of what it has run, and its `imports`. */
   kernel = null;
   #analysis = new Map();
+  failures = new Failures();
   queue = Promise.resolve();
   /** How many requests of the reader are running or waiting. */
   asked = 0;
@@ -82,7 +84,7 @@ export class Runner {
     const { source } = cell, { ledger, imports } = this.kernel, { files, written, keep } = lendProgress();
     const { names, snippets } = parse(source);
     const used = snippets.flatMap(one => one.hasStatics && one.isType ? one.declares : []).filter(name => ledger.declarers.has(name));
-    const succeed = ledger.begin(cell, this.analysis);
+    const succeed = ledger.begin(cell, this.analysis), fail = this.failures.begin(cell, this.analysis);
     // JShell keeps a class whose bytes have not changed, with its static fields. Another class of its name in between resets them.
     for (const name of used) await this.session.execute(`class ${name} {}`, [], () => {});
     let error = null;
@@ -96,6 +98,7 @@ export class Runner {
       return hear(type, content);
     });
     if (!error || cell.mayFail) succeed();
+    else if (this.ahead !== cell) fail(error);  // what runs ahead is stopped whenever the reader wants something else
     if (!error) for (const line of parse(source).imports) imports.add(line);
     for (const file of written) if (file.content && /\/[^./][^/]*\.html$/.test(file.path)) hear('download', file);
     if (counts) await keep();
@@ -127,7 +130,7 @@ export class Runner {
       if (!due.includes(cell) && !imports.length) continue;
       if (!goOn(cell)) return { cell };
       if (due.includes(cell)) {
-        const error = await this.runQuietly(cell);
+        const error = this.failures.errorOf(cell, this.analysis) ?? await this.runQuietly(cell);
         if (error && !cell.mayFail) return { cell, error };
       } else {
         await this.addImports(imports);
@@ -269,6 +272,7 @@ export class Runner {
   /** Runs one cell ahead, after what it needs. Promises false if it fails, meets the reader's code, or gives way to a request. */
   async getReady(target) {
     if (this.isFresh(target)) return true;
+    if (this.failures.errorOf(target, this.analysis)) return false;
     const claim = cell => {
       this.ahead = !this.asked && this.isAsInLesson(cell) ? cell : null;
       return this.ahead !== null;

@@ -17,34 +17,46 @@ export function guessForm({ question, key, options, words, right }, name) {
   return form;
 }
 
+/**
+ * Saved in place of a guess if the reader has looked at the answer first. The same word is in
+ * distsys.desk.Predictions and in tools/course/content/guesses.py.
+ */
+export const PEEKED = '(saw the answer first)';
+
 /** As in distsys.judge.progress.Progress.guess: a lesson may have been renamed. */
-export function lockedOption(form, lesson, { lessons }) {
-  const word = [lessons?.[lesson], ...Object.values(lessons ?? {})]
-    .map(one => one?.guesses?.[form.dataset.key]).find(Boolean);
-  return optionsOf(form).find(option => option.dataset.word === word);
+export const savedWord = (key, lesson, { lessons }) =>
+  [lessons?.[lesson], ...Object.values(lessons ?? {})]
+    .map(one => one?.guesses?.[key]).find(Boolean);
+
+/** The word of the option that counts, or PEEKED; undefined while the guess is open. */
+export function lockedWord(form, lesson, progress) {
+  const word = savedWord(form.dataset.key, lesson, progress);
+  return [PEEKED, ...optionsOf(form).map(({ dataset }) => dataset.word)].find(one => one === word);
 }
 
 /** What progress.json gains with this guess. */
-export function factsOf(form, option, lesson) {
-  const guesses = { [form.dataset.key]: option.dataset.word };
-  return { lessons: { [lesson]: { guesses, guessedAt: new Date().toISOString() } } };
-}
+export const factsOf = (key, word, lesson) =>
+  ({ lessons: { [lesson]: { guesses: { [key]: word }, guessedAt: new Date().toISOString() } } });
 
-export function lock(form, option) {
-  const { right } = form.dataset, { value } = option;
+export function lock(form, word) {
+  const option = optionsOf(form).find(({ dataset }) => dataset.word === word);
+  const { right } = form.dataset, value = option?.value;
   for (const other of optionsOf(form)) {
     Object.assign(other, { checked: other === option, disabled: other !== option });
     other.parentElement.classList.toggle('right', other.value === right);
   }
   form.classList.add('locked');
-  form.querySelector('.note').textContent = !right ? `Your guess is locked: ${value}.`
+  const note = form.querySelector('.note');
+  const answer = right && ` The answer: ${right}.`;
+  if (!option) note.textContent = `You looked first, so a guess no longer counts.${answer}`;
+  else note.textContent = !right ? `Your guess is locked: ${value}.`
     : right === value ? `✓ You said ${value}, and that is right.`
       : `✗ Not this time. You said ${value}, but the answer is: ${right}.`;
 }
 
-/** An arrow key only moves among the options, although it too causes a click. */
+/** Calls `guess(word, option)`. An arrow key only moves among the options, though it clicks too. */
 export function onGuess(form, guess) {
-  const choose = option => form.matches('.locked') || guess(option);
+  const choose = option => form.matches('.locked') || guess(option.dataset.word, option);
   let isMoving = false;
   form.addEventListener('pointerdown', () => { isMoving = false; });
   form.addEventListener('keydown', ({ key, shiftKey, target }) => {

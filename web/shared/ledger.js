@@ -99,7 +99,9 @@ export class Ledger {
       .some(([name, writer]) => coming.includes(writer) || this.runs.get(cell).inputs.get(name) !== this.runs.get(writer));
     const isOutdated = cell => isHidden(cell) && !coming.includes(cell)
       && (hasNewInput(cell) || parse(cell.source).names.some(isChangedLater));
-    if (analysis.get(target).plan.some(isOutdated)) this.due(target, analysis).forEach(cell => this.runs.delete(cell));
+    const due = analysis.get(target).plan.some(isOutdated) ? this.due(target, analysis) : [];
+    // Only the learner could run such a cell again, so what it has done stays.
+    if (!due.some(cell => cell.isManual && this.runs.has(cell))) due.forEach(cell => this.runs.delete(cell));
   }
 
   /** The cells to run before `target`, in their order. A change cannot be undone, so its variable is made anew. */

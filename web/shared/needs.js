@@ -60,16 +60,25 @@ class Scope {
     return type === 'var' && chain.length ? this.kindOfChain(chain) : this.kindOfType(type);
   }
 
+  /** Whether something would be left of this name after a declaration with this signature: an overload, a type or a variable. */
+  outlives(name, signature) {
+    const { signatures = [], isVariable } = this.names.get(name) ?? {};
+    return isVariable || signatures.some(other => other !== signature);
+  }
+
   /** Adds to what is known of the name, since it may be that of an overload or a variable as well. */
-  declare({ declares: [name], type, uses, assigns, hasStatics, isType, isEnum }) {
+  declare({ declares: [name], signature, type, uses, assigns, hasStatics, isType, isEnum }) {
     if (isType) this.own.add(name);
-    const old = this.names.get(name) ?? { kind: 'code', reaches: [], assigns: [], gives: 'value' };
+    const old = this.outlives(name, signature) ? this.names.get(name) : { kind: 'code', reaches: [], assigns: [], gives: 'value' };
     this.names.set(name, {
-      isDeclared: true, kind: hasStatics ? 'object' : old.kind, gives: leastStable(old.gives, this.kindOfType(type)),
+      isVariable: old.isVariable, signatures: [...old.signatures ?? [], signature ?? []].flat(),
+      kind: hasStatics ? 'object' : old.kind, gives: leastStable(old.gives, this.kindOfType(type)),
       reaches: new Set([...old.reaches, ...uses]), assigns: [...old.assigns, ...assigns], isPlainEnum: isEnum && !hasStatics,
     });
     return [name];
   }
+
+  hasCode(name) { return this.names.get(name)?.signatures?.length > 0; }
 
   /** Takes in a statement, an expression or a variable's declaration. Returns the names that it may change. */
   execute(snippet, reached) {
@@ -87,8 +96,8 @@ class Scope {
       if (isOwn) this.own.add(name);
       else this.own.delete(name);
       const old = this.names.get(name);
-      const method = old?.isDeclared && { ...old, gives: leastStable(old.gives, gives) };
-      this.names.set(name, { reaches: new Set(), assigns: [], gives, ...method, kind });
+      const method = this.hasCode(name) && { ...old, gives: leastStable(old.gives, gives) };
+      this.names.set(name, { reaches: new Set(), assigns: [], gives, ...method, kind, isVariable: true });
     }
     // Any of these may now refer to any other, or hold a lambda from this snippet.
     const holders = [...changed, ...snippet.sets].filter(name => this.names.get(name).kind !== 'plain');
@@ -104,10 +113,15 @@ function effectsOf(cell, scope) {
   const reads = new Map(), writes = new Set();
   for (const parsed of parse(cell.source).snippets) {
     const snippet = scope.resolve(parsed);
-    const overloads = [...snippet.declares, ...snippet.sets.filter(name => scope.names.get(name)?.isDeclared)];
+    const overloads = [...snippet.declares.filter(name => scope.outlives(name, snippet.signature)),
+      ...snippet.sets.filter(name => scope.hasCode(name))];
     const reached = scope.reachableFrom([...snippet.uses, ...overloads]);
     for (const name of reached) if (!writes.has(name)) reads.set(name, scope.names.get(name).writer);
-    for (const name of snippet.declares.length ? scope.declare(snippet) : scope.execute(snippet, reached)) {
+    const changed = snippet.declares.length ? scope.declare(snippet) : scope.execute(snippet, reached);
+    // The lesson was written without the cells that a learner adds. Such a cell is needed for what it names, not for what it may do.
+    const isNamed = name => [...snippet.declares, ...snippet.sets].includes(name)
+      || !parse(cell.source).isGuessed && snippet.uses.includes(name) && snippet.assigns.includes(name);
+    for (const name of cell.isAdded ? changed.filter(isNamed) : changed) {
       if (name !== OUTSIDE) scope.names.get(name).writer = cell;
       writes.add(name);
     }
@@ -118,7 +132,7 @@ function effectsOf(cell, scope) {
 
 /**
  * A map from each cell to its `source`; the names that it `writes`; those that it `reads`, each with the cell that wrote it last;
- * and its `plan`: the cells that it needs, in their order, and then itself.
+ * and its `plan`: the cells that it needs, in their order, and then itself. A cell also needs its `declarations`, if it has such a cell.
  */
 export function analyze(cells) {
   const scope = new Scope(), found = new Map();
@@ -127,7 +141,7 @@ export function analyze(cells) {
     const { reads, writes } = effectsOf(cell, scope);
     if (outside) reads.set(OUTSIDE, outside);  // any cell may depend on it
     if (writes.has(OUTSIDE)) outside = cell;
-    const needs = new Set([...new Set(reads.values())].flatMap(writer => found.get(writer).plan));
+    const needs = new Set([...new Set(reads.values()), cell.declarations ?? []].flat().flatMap(writer => found.get(writer).plan));
     found.set(cell, { source: cell.source, reads, writes, plan: [...cells.filter(one => needs.has(one)), cell] });
   }
   return found;

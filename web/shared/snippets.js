@@ -11,6 +11,7 @@ export const ELEMENTS = '(elements)', PARTS = '(parts)', OUTSIDE = '(outside)';
 
 const TYPE_DECLARATION = /^(?:Class|Record|Interface|Enum|AnnotationType)Declaration$/;
 const TYPE_KEYWORDS = ['class', 'record', 'interface', 'enum', '@interface'];
+const MODIFIER = /^(?:public|protected|private|static|final|abstract|sealed|non|-)$/;
 const TYPES = ['void', 'PrimitiveType', 'TypeName', 'ScopedTypeName', 'GenericType', 'ArrayType'];
 const SIMPLE_TYPE = /^(?:int|long|double|boolean|String)$/;
 const CONSTANT_TYPE = /^(?:int|long|double|boolean|String|Duration|Comparator)$/;
@@ -18,6 +19,7 @@ const OF_LITERALS = /^(?:(?:Integer|FloatingPoint|Boolean|String)Literal|BinaryE
 const BEFORE_USE = ['new', 'extends', 'implements', 'permits', 'throws', 'return', 'instanceof'];
 const AFTER_DECLARED_NAME = ['=', ',', ';', '(', '['];
 const NOTHING = { declares: [], sets: [], uses: [], assigns: [], suspects: [], type: '', chain: [] };
+const TYPE = '(type)';
 const parsed = new Map();
 
 const nameOf = declaration => childOf(declaration, 'Definition', 'Identifier').text;
@@ -166,6 +168,10 @@ function variables(declaration) {
   };
 }
 
+/** A method's parameter types, as they are written. */
+const signatureOf = method => (childOf(method, 'FormalParameters')?.children ?? [])
+  .map(parameter => parameter.children.filter(one => one.type !== 'Definition').map(textOf).join('')).join();
+
 function described(tree) {
   const nodes = descendants(tree), free = freeNames(tree);
   const uses = new Set([...free].map(one => one.text));
@@ -179,7 +185,7 @@ function described(tree) {
   const isType = TYPE_DECLARATION.test(tree.type);
   return {
     ...snippet, declares: [nameOf(tree)], type: isType ? '' : typeOf(tree),
-    isType, isEnum: tree.type === 'EnumDeclaration', hasStatics: hasStatics(tree, nodes),
+    signature: isType ? TYPE : signatureOf(tree), isType, isEnum: tree.type === 'EnumDeclaration', hasStatics: hasStatics(tree, nodes),
   };
 }
 
@@ -208,7 +214,7 @@ function guessed(tokens) {
   for (const [at, token] of tokens.entries()) {
     const isType = TYPE_KEYWORDS.includes(tokens[at - 1]), isTopLevel = depth <= 0 || !isBalanced;
     if (isWord(token) && isTopLevel && (isType || looksDeclared(tokens, at))) {
-      declarations.push({ ...effects, declares: [token], isType, hasStatics: true });
+      declarations.push({ ...effects, declares: [token], signature: isType ? TYPE : undefined, isType, hasStatics: true });
     }
     depth += nesting(token);
   }
@@ -232,4 +238,21 @@ export function parse(source) {
   const names = snippets.flatMap(one => [...one.declares, ...one.sets]);
   const cell = { imports: all.filter(isImport).map(importOf), snippets, names, isGuessed: all.some(one => !one.tree && !isImport(one)) };
   return parsed.set(source, cell).get(source);
+}
+
+/** A type that cannot be parsed has a mistake, but it is still no statement. */
+function isCode({ tokens, tree }) {
+  if (tree) return tree.type !== 'Program' && tree.type !== 'FieldDeclaration';
+  return TYPE_KEYWORDS.includes(tokens.find(token => !MODIFIER.test(token))) || tokens[0] === 'import';
+}
+
+/**
+ * A cell as two: its `code`, which is its imports, types and methods, and its `statements`, with its variables. Either may be empty.
+ * Both keep their lines and columns, which errors and the debugger cite.
+ */
+export function divided(source) {
+  const all = snippetsOf(source), blank = text => text.replace(/\S/g, ' ');
+  const without = some => some.length === all.length ? ''
+    : some.reduce((text, { from, to }) => text.slice(0, from) + blank(text.slice(from, to)) + text.slice(to), source).trimEnd();
+  return { code: without(all.filter(one => !isCode(one))), statements: without(all.filter(isCode)) };
 }

@@ -31,11 +31,10 @@ export const isWord = (token = '') => STARTS_WITH_WORD.test(token);
 /** 1 for an opening bracket, -1 for a closing one, and otherwise 0. */
 export const nesting = token => ['(', '[', '{'].includes(token) - [')', ']', '}'].includes(token);
 
-/** Without comments, and with every string or character as an empty string. */
-function tokensOf(source) {
-  return (source.match(TOKEN) ?? []).filter(token => !/^\/[/*]/.test(token))
-    .map(token => /^["']./s.test(token) ? '""' : token);
-}
+/** Without comments. */
+const matchesIn = source => [...source.matchAll(TOKEN)].filter(([token]) => !/^\/[/*]/.test(token));
+/** Every string or character becomes an empty string. */
+const tokenOf = ([token]) => /^["']./s.test(token) ? '""' : token;
 
 /** Whether a snippet ends with its last token, which is outside all brackets. */
 function isComplete(snippet, next) {
@@ -52,7 +51,7 @@ function split(tokens) {
     depth = Math.max(0, depth + nesting(token));
     if (!depth && isComplete(snippets.at(-1), tokens[at + 1])) snippets.push([]);
   }
-  return snippets.filter(snippet => snippet.some(token => token !== ';'));
+  return snippets;
 }
 
 /** The grammar reads the end of `List<List<A>>` as a shift. */
@@ -185,10 +184,17 @@ function treeOf(tokens) {
 
 /**
  * A cell's snippets, each with its `tokens` and its `tree`: a declaration, a "Program" of statements, or null if it cannot be parsed.
+ * It stands in the source `from` one offset `to` another.
  * A node has a `type`, which is its name in the grammar, its `children`, and its `text` if it has none.
  */
 export function snippetsOf(source) {
-  return split(tokensOf(source)).map(tokens => ({ tokens, tree: attempt(() => treeOf(tokens)) }));
+  const matches = matchesIn(source);
+  let taken = 0;
+  return split(matches.map(tokenOf)).flatMap(tokens => {
+    const first = matches[taken], last = matches[(taken += tokens.length) - 1];
+    if (tokens.every(token => token === ';')) return [];
+    return [{ tokens, tree: attempt(() => treeOf(tokens)), from: first.index, to: last.index + last[0].length }];
+  });
 }
 
 export const childrenOf = (node, ...types) => node?.children.filter(one => types.includes(one.type)) ?? [];

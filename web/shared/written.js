@@ -45,14 +45,20 @@ const ours = (...content) => element('div', { className: 'ours' },
 export class WrittenForm {
   element = element('div', { className: 'written' });
   #text = '';
+  /** Whether the text has changed since the notebook was last saved. */
+  #isWaiting = false;
 
-  /** `boxes` is from `boxesIn`, and `fold` has our answer. `write(text)` saves the learner's. */
-  constructor({ labels, prompts }, fold, write) {
+  /**
+   * `boxes` is from `boxesIn`, and `fold` has our answer. `write(text)` hands the learner's
+   * to their notebook, whose `keeper` knows when it is saved.
+   */
+  constructor({ labels, prompts }, fold, write, keeper) {
     const { blocks, points } = modelIn(fold), beside = divided(blocks, labels);
     const box = (label, prompt, area, answer) => element('div', { className: 'box' },
       element('label', {}, element('b', {}, label), ' ', element('small', {}, prompt), area),
       answer ? ours(...answer) : '');
-    Object.assign(this, { labels, write });
+    Object.assign(this, { labels, write, keeper });
+    keeper?.addEventListener('change', () => this.#tell());
     this.loose = element('textarea', { rows: 5 });
     this.fields = labels.map(() => element('textarea', { rows: 3 }));
     this.ticks = points.map(() => element('input', { type: 'checkbox' }));
@@ -76,6 +82,7 @@ export class WrittenForm {
   show(text) {
     if (text === this.#text) return;
     this.#text = text;
+    this.#isWaiting = true;
     this.#fill();
   }
 
@@ -95,8 +102,11 @@ export class WrittenForm {
   #tell() {
     this.looseBox.querySelector('small').textContent = this.isMarkdown ? 'in Markdown' : '';
     this.score.textContent = `Your score: ${this.ticked.length} of ${this.ticks.length}`;
-    this.note.textContent = this.#text ? '✓ Your answer is in your notebook.'
-      : 'What you type is saved in your notebook.';
+    const { isUnsaved, problem } = this.keeper ?? {};
+    this.#isWaiting &&= isUnsaved;
+    if (this.#isWaiting) this.note.textContent = problem ? '✗ Not saved yet.' : 'Not saved yet…';
+    else if (this.#text) this.note.textContent = '✓ Your answer is saved in your notebook.';
+    else this.note.textContent = 'What you type is saved in your notebook.';
   }
 
   compare() {
@@ -111,7 +121,8 @@ export class WrittenForm {
     const loose = this.loose.value, fields = this.fields.map(area => area.value);
     const answer = { loose, isMarkdown: this.isMarkdown &&= loose !== '', fields, ticks };
     this.#text = asText(answer, this.labels, this.ticks.length);
-    this.#tell();
     this.write(this.#text);
+    this.#isWaiting = true;
+    this.#tell();
   }
 }

@@ -124,6 +124,7 @@ test('a cell gets the cells that it needs, as they now read', async ({ page, lab
   const cells = lesson.cells.filter(({ source }, at) => at < 4 || at === guess || at === guess + 1 || source.includes('MyCount'));
   lab.write(PATH, { ...lesson, cells: [...cells, ...added] });
   lab.write('progress.json', { version: 1 });
+  await lab.addToLesson(added);
   await lab.open(PATH);
   const [answer, check, last] = [6, 7, cells.length + 1].map((index) => notebookCell(page, index)), note = check.locator('.distsys-note');
   const returning = (value) => `class MyCount implements MessageCount { public int perAddition() { return ${value}; } }`;
@@ -150,8 +151,7 @@ test('a cell gets the cells that it needs, as they now read', async ({ page, lab
     await expect(page.locator('.jp-InputPrompt', { hasText: '*' })).toHaveCount(0);
     await note.getByRole('button', { name: 'MyCount' }).click();
     await expectSeen(answer.locator('.jp-OutputArea-output'));
-    await note.getByRole('button', { name: 'Run this cell anyway' }).press('Enter');
-    await expect(check.locator('.jp-OutputArea')).toContainText('MyCount');
+    await expect(note.getByRole('button'), 'no way to grade the old class').toHaveText(['MyCount', 'Run that cell again']);
     await write(answer, returning('4'));
   });
 

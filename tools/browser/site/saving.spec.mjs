@@ -67,7 +67,7 @@ test('code written on a page is saved automatically, and survives a reload', { t
 });
 
 test('a notebook that is open in two tabs loses nothing', { tag: '@firefox' }, async ({ server, openNotebook }) => {
-  server.setConstant('run/copy.js', 'RETRY_DELAY', 500);
+  server.setConstant('run/keeper.js', 'RETRY_DELAY', 500);
   const first = await openNotebook(LESSON), second = await openNotebook(LESSON);
 
   await test.step('each tab gets the other’s typing, and no dialog takes a keystroke', async () => {

@@ -37,6 +37,7 @@ WILD = ROOT / "wild"  # real systems beside ours
 MODULES = (ENGINE, LIBRARY, WILD)  # of Maven; each depends on those before it
 WEB = ROOT / "web"
 PICTURES = ENGINE / "src/main/resources/distsys/see"
+DRAFT_SCRIPT = PICTURES / "draft.js"  # the marking page needs it too, so it is among the library's resources
 LOOK = (PICTURES / "tokens.css", *sorted(PICTURES.glob("fonts/*")))  # what pages share with the pictures
 WELCOME = min(NOTEBOOKS.glob("[0-9]*/[0-9]*.ipynb"), default=NOTEBOOKS / "0-start-here" / "00-start-here.ipynb")
 

@@ -102,6 +102,13 @@ def find(notebook: Path, line: str) -> tuple[str, str]:
     return "", ""
 
 
+def past_the_core(found: list[Cell]) -> set[str]:
+    """The ids of the code cells in “Going further”, or if there is no such part, that of the last."""
+    further = next((at for at, cell in enumerate(found) if cell.text.strip() == cores.DIVIDER), len(found))
+    code = [(at, cell.identity) for at, cell in enumerate(found) if cell.kind == "code" and cell.identity]
+    return {identity for at, identity in code if at > further or at == code[-1][0]}
+
+
 def tasks(code: list[Cell], optional: set[str]) -> Iterator[dict[str, str]]:
     exercises: set[str] = set()
     for cell in code:

@@ -9,6 +9,7 @@ from .predictions import PREDICT, REVEAL, STRING, asked_by, first_wordings
 
 # Once its strings are taken out.
 ONLY_ASKS = re.compile(r"(\w+ \w+ =[\s+]*;\s*)?predict\([\w\s,+]*\);?")
+PEEKED = "(saw the answer first)"  # saved in place of a guess: web/shared/guess.js
 TOLD = re.compile(r"The answer: (.*)\.$", re.M)  # distsys.desk.Predictions.tell
 
 

@@ -12,7 +12,7 @@ from typing import Any
 
 from . import cores, titles
 from .contents import Lesson, problem_in
-from .guesses import Guess, guesses
+from .guesses import PEEKED, Guess, guesses
 from .lessons import number_of
 from .notebooks import Cell, parsed, text
 from .predictions import ANSWER_ENDS
@@ -64,7 +64,7 @@ def guessed(guess: Guess, cells: list[Cell], lesson: str) -> Item:
     why = [paragraph for cell in after for paragraph in paragraphs(cell | {"source": text(cell).partition(ANSWER_ENDS)[0]})][:1]
     return {"id": identity(lesson, f"guess {guess.key}"), "question": guess.question, "context": told(" ".join(scene)),
             "options": guess.options, "right": guess.right, "answer": told("".join(why)) or f"The answer: {guess.right}.", "key": guess.key,
-            "wrong": [word for option, word in zip(guess.options, guess.words, strict=True) if option != guess.right]}
+            "wrong": [PEEKED, *(word for option, word in zip(guess.options, guess.words, strict=True) if option != guess.right)]}
 
 
 def decks(cell: Cell) -> Iterator[Item]:

@@ -43,6 +43,7 @@ def previews(cells: Sequence[Cell]) -> Iterator[dict[str, Any]]:
     """One for each code cell, so that the extension can also tell which cells the learner has changed.
 
     The `outputs` of a cell that `isAnswer` are shown only after the guesses that it `awaits`, which are named by their keys.
+    Until then, it also `withholds` the result of a real run, unless it is a question or a check.
     """
     answers, asked = answering(cells), guesses(cells)
     is_asking = False  # what follows a question in its own section leads up to the answer
@@ -53,8 +54,9 @@ def previews(cells: Sequence[Cell]) -> Iterator[dict[str, Any]]:
             continue
         is_answer = (is_asking or at in answers or bool(REVEAL.search(source))) and not is_level(cell) and not is_problem(cell)
         own = role(cell, any(guess.revealed == at and guess.right for guess in asked))
-        yield {"source": source, "role": own, "isAnswer": is_answer,
+        awaits = [guess.key for guess in awaited(asked, at) if is_answer]
+        asks = next((guess._asdict() for guess in asked if guess.asked == at), None)
+        yield {"id": cell["id"], "source": source, "role": own, "isAnswer": is_answer,
                "outputs": [] if PERSONAL.search(source) or own == "quiet" else cell["outputs"],
-               "awaits": [guess.key for guess in awaited(asked, at) if is_answer],
-               "guess": next((guess._asdict() for guess in asked if guess.asked == at), None)}
+               "awaits": awaits, "guess": asks, "withholds": [] if own in ("guess", "check") else awaits}
         is_asking = bool(PREDICT.search(source) or is_asking and not REVEAL.search(source))

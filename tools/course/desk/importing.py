@@ -14,7 +14,7 @@ from ..base.paths import DESK, shown
 from ..base.say import counted, result
 from ..base.steps import digest
 from ..content.notebooks import Cell, Notebook, is_cell, parsed, text
-from . import desk, moving_in, progress
+from . import attempts, desk, moving_in, progress
 from .combine import combine
 from .desk import GIVEN
 from .merge import merge
@@ -85,11 +85,7 @@ def settled(path: tuple[str, ...], mine: Any, theirs: Any) -> Any:
         case ("exercises", _, "stages", _) | ("exercises", _, "submitted"), dict(), dict():
             return mine | theirs if str(theirs.get("at") or "") > str(mine.get("at") or "") else theirs | mine
         case ("attempts", _), dict(), dict():
-            earlier, later = (mine, theirs) if str(theirs.get("at") or "") > str(mine.get("at") or "") else (theirs, mine)
-            if earlier.get("result") not in ("right", "corrected"):
-                return later
-            solved = [one["solvedAt"] for one in (mine, theirs) if isinstance(one.get("solvedAt"), str)]
-            return later | {"result": earlier["result"]} | ({"solvedAt": max(solved)} if solved else {})
+            return attempts.merged(mine, theirs)
         case ("exercises", _, "asked", _), int(), int():
             return max(mine, theirs)
         case ("exercises", _, "solutions", _), str(), str():

@@ -110,7 +110,7 @@ def solved(exercise: Part) -> bool:
 
 
 def place(progress: Part, lessons: list[Lesson], desk: Path) -> Part | None:
-    """The cell that ran last of all."""
+    """The cell that ran last of all. Run All ends beyond the core, so then it is the first task that remains of the core."""
     places = [(str(own["at"]), lesson, own) for lesson in lessons if "at" in (own := noted(progress, lesson, lessons))]
     if not places:
         return None
@@ -119,6 +119,10 @@ def place(progress: Part, lessons: list[Lesson], desk: Path) -> Part | None:
     if not (desk / notebook).is_file():
         notebook = lesson.notebook  # it was moved since
     heading, cell = contents.find(desk / notebook, str(own.get("cell", "")))
+    state, found = standing(progress, lesson, lessons), contents.cells(desk / notebook)
+    if state["remaining"] and not state["done"] and cell in contents.past_the_core(found):
+        task = state["remaining"][0]["cell"]
+        heading, cell = next(((above, task) for one, above in contents.headings(found) if one.identity == task), (heading, cell))
     return {"lesson": lesson.name, "title": lesson.title, "notebook": notebook, "heading": heading, "cell": cell, "at": at}
 
 

@@ -60,14 +60,6 @@ def due(desk: Path, lessons: list[Lesson], items: Sequence[Item], today: date, s
     return [asked(item) for item in schedule.planned(known, items, standings, today, seen)]
 
 
-def record(desk: Path, item: str, day: date, is_right: bool) -> None:
-    """One miss makes the whole day a miss."""
-    with progress.changing(desk) as known:
-        answers = progress.part(known, "review")
-        days = progress.part(answers, item)
-        known["review"] = answers | {item: days | {str(day): is_right and days.get(str(day)) is not False}}
-
-
 def listed(number: int, item: Item) -> str:
     first, _, rest = item["question"].partition("\n")
     return f"{number}. {first}  ({item['title']})\n{indent(rest, '   ')}".rstrip()

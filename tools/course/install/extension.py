@@ -4,7 +4,7 @@ import shutil
 from pathlib import Path
 
 from ..base.failure import Failure
-from ..base.paths import COURSE, HUB_DESK, LOOK, TOOLS, WEB
+from ..base.paths import COURSE, DRAFT_SCRIPT, HUB_DESK, LOOK, TOOLS, WEB
 from ..base.say import progress
 from ..base.steps import Step, digest, write_atomically
 from . import editor, environment, practice_script
@@ -59,7 +59,7 @@ def assemble(target: Path, scripts: str = "static") -> None:
     """As in the site, a front end's scripts and the shared ones end up in one folder, of this name."""
     for source in (WEB / "lab" / "static", WEB / "shared"):
         shutil.copytree(source, target / scripts, dirs_exist_ok=True)
-    for file in LOOK:
+    for file in (*LOOK, DRAFT_SCRIPT):
         shutil.copyfile(file, target / scripts / file.name)
     write_atomically(target / scripts / practice_script.NAME, practice_script.module())
     package = (WEB / "lab" / "package.json").read_text(encoding="utf-8")
@@ -97,7 +97,8 @@ def install() -> None:
 
 
 def inputs() -> str:
-    return digest(loader(), practice_script.module(), editor.LOCK, (WEB / "lab").rglob("*.*"), (WEB / "shared").rglob("*.*"), LOOK)
+    return digest(loader(), practice_script.module(), editor.LOCK, (WEB / "lab").rglob("*.*"), (WEB / "shared").rglob("*.*"), LOOK,
+                  DRAFT_SCRIPT)
 
 
 STEP = Step("extension", "installing the JupyterLab extension", inputs, lambda: folder().exists(), install, 1)

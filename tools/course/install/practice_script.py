@@ -7,7 +7,7 @@ from ..base.paths import PICTURES
 NAME = "practice.js"
 # As in distsys.see.problem.Deck.
 PARTS = ("live/elements", "live/attempt", "problem/units", "problem/typing", "problem/marking", "problem/fields", "problem/run",
-         "problem/argument", "problem/card", "problem/review")
+         "problem/argument", "problem/card", "problem/deck", "problem/review")
 
 
 def module() -> str:

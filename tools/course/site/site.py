@@ -112,7 +112,7 @@ def put(files: Iterable[tuple[Path, bytes]], folder: Path) -> None:
 def write(folder: Path, url: str) -> int:
     """Writes the site into an empty folder, and returns how many pages it has."""
     assets = [(Path("assets", file.name), file.read_bytes()) for file in ASSETS]
-    version = digest(REQUIREMENTS, tab.BUILT / "packs" / "index.bin", WEB.rglob("*.js"), editor.LOCK)
+    version = digest(REQUIREMENTS, tab.BUILT / "packs" / "index.bin", WEB.rglob("*.js"), tab.own_scripts(), editor.LOCK)
     worker = (TEMPLATES / "service-worker.js").read_text(encoding="utf-8").replace("{{ version }}", version)
     worker = worker.replace("{{ java }}", json.dumps(tab.java_files()))
     assets.append((Path("service-worker.js"), worker.encode()))  # at the top, because it serves only the folder that it is in

@@ -13,11 +13,12 @@ from dataclasses import asdict, dataclass
 from pathlib import Path
 
 from ..base.failure import Failure
-from ..base.paths import NOTEBOOKS, OURS, STATE, WEB
+from ..base.paths import DRAFT_SCRIPT, NOTEBOOKS, OURS, STATE, WEB
 from ..base.process import must, without_java_options
 from ..base.say import progress
 from ..base.steps import Step, digest, write_atomically
 from ..content import attachments, contents, copies, routes, syllabus
+from ..content.previews import previews
 from ..install import editor, extension, jdk, kernel, library, maven
 from .linking import linked
 
@@ -127,6 +128,15 @@ def notebooks() -> Iterator[tuple[str, bytes]]:
         yield lesson.notebook, json.dumps(copy, ensure_ascii=False, indent=1).encode()
 
 
+def guessed() -> Iterator[tuple[Path, str]]:
+    """For web/notebook/guessing.js: each lesson's cells that ask or answer a guess."""
+    for lesson in contents.lessons():
+        cells = previews(json.loads((NOTEBOOKS / lesson.notebook).read_text(encoding="utf-8"))["cells"])
+        wanted = [{key: cell[key] for key in ("id", "source", "guess", "withholds")}
+                  for cell in cells if cell["guess"] or cell["withholds"]]
+        yield Path("guesses", f"{lesson.notebook}.json"), json.dumps(wanted, ensure_ascii=False)
+
+
 def attached() -> list[str]:
     """The lessons' attachments, by their paths below notebooks/."""
     return sorted({(Path(lesson.notebook).parent / path).as_posix()
@@ -189,7 +199,7 @@ def machine_scripts() -> list[str]:
 
 def own_scripts() -> list[Path]:
     """In the site, they are all in one folder."""
-    return sorted(script for part in ("notebook", "page", "shared") for script in (WEB / part).glob("*.js"))
+    return [DRAFT_SCRIPT, *sorted(script for part in ("notebook", "page", "shared") for script in (WEB / part).glob("*.js"))]
 
 
 def java_files() -> list[str]:
@@ -237,7 +247,8 @@ def write(python: Path, site: Path) -> None:
     written = [(Path("files", path), content) for path, content in files.items()]
     # They are left out of the listings, or a kernel would download them all before its first cell.
     written += [(Path("files", path), (NOTEBOOKS / path).read_bytes()) for path in attached()]
-    written += [(place, text.encode()) for place, text in [*listings(files), *first_lessons(), (Path("settings.js"), settings())]]
+    written += [(place, text.encode()) for place, text in [*listings(files), *first_lessons(), *guessed()]]
+    written.append((Path("settings.js"), settings().encode()))
     for place, content in written:
         (folder / place).parent.mkdir(parents=True, exist_ok=True)
         (folder / place).write_bytes(content)

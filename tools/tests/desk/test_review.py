@@ -24,6 +24,12 @@ def day(offset):
     return MONDAY + timedelta(offset)
 
 
+def record(desk, item, when, is_right):
+    """As the server does for a page."""
+    with progress.changing(desk) as known:
+        known |= importing.joined({"review": {item: {str(when): is_right}}}, known)
+
+
 class Questions(unittest.TestCase):
     def test_every_stop_of_the_semester_gives_all_the_questions_of_its_core_and_no_others(self):
         stops = next(route.stops for route in routes.all_routes(LESSONS) if route.id == "semester")
@@ -63,7 +69,7 @@ class Schedule(unittest.TestCase):
         for item in first:
             self.assertIn(item["lesson"], names)
             self.assertTrue(all(isinstance(item[field], str) and item[field] for field in ("title", "question", "answer")))
-            review.record(self.desk, item["id"], day(1), item is not first[3])
+            record(self.desk, item["id"], day(1), item is not first[3])
         self.assertEqual(self.due(1), [])
         self.assertEqual(len(self.due(1, seen=[])), 6, "asking for more")
         ids = [item["id"] for item in self.due(2)]
@@ -77,40 +83,28 @@ class Schedule(unittest.TestCase):
         self.assertEqual(self.due(0), [])
         self.assertEqual([item["id"] for item in self.due(1) if "options" in item], [wrong["id"]])
         self.assertTrue(self.due(1)[0]["missed"])
-        review.record(self.desk, wrong["id"], day(1), True)
+        record(self.desk, wrong["id"], day(1), True)
         self.assertNotIn(wrong["id"], [item["id"] for item in self.due(2)])
 
     def test_asking_for_more_brings_another_version_of_a_missed_problem(self):
-        review.record(self.desk, "stamps", day(0), False)
+        record(self.desk, "stamps", day(0), False)
         self.assertEqual([self.due(0), [item["id"] for item in self.due(0, seen=[])], self.due(0, seen=["stamps"])], [[], ["stamps"], []])
 
-    @needs_node
-    def test_every_merge_keeps_the_later_attempt_whole(self):
-        earlier, later = ({"attempts": {"level x": own}} for own in ({"at": "1", "moves": ["a"], "isKnown": True}, {"at": "2"}))
-        calls = [[earlier, later], [later, earlier]]
-        self.assertEqual([importing.joined(*call) for call in calls], [later, later])
-        self.assertEqual(in_node("merge.js", "joined", calls), [later, later])
-        attempts = {"at": "1", "result": "corrected", "solvedAt": "1"}, {"at": "2", "result": "missed"}
-        solved, stale = ({"attempts": {"problem x": own}} for own in attempts)
-        for both in (importing.joined(stale, solved), *in_node("merge.js", "joined", [[stale, solved]])):
-            self.assertEqual(both["attempts"]["problem x"], {"at": "2", "result": "corrected", "solvedAt": "1"})
-        self.assertEqual(in_node("merge.js", "merge", [[{}, *call] for call in calls]), [later, later])
-
     def test_intervals_grow_and_start_over_and_a_problem_returns_in_another_version(self):
-        review.record(self.desk, "stamps", day(0), False)
-        review.record(self.desk, "stamps", day(0), True)
+        record(self.desk, "stamps", day(0), False)
+        record(self.desk, "stamps", day(0), True)
         asked = {}
         for offset in range(33):
             for item in self.due(offset):
                 asked[offset] = item["question"]
-                review.record(self.desk, "stamps", day(offset), offset != 27)
+                record(self.desk, "stamps", day(offset), offset != 27)
         self.assertEqual(list(asked), [1, 4, 11, 27, 28, 31])
         self.assertEqual(len(set(asked.values())), len(asked))
 
     def test_a_missed_problem_returns_in_the_same_form_until_it_is_solved(self):
         forms = []
         for offset, is_right in [(0, False), (1, False), (2, True)]:
-            review.record(self.desk, "two-phase", day(offset), is_right)
+            record(self.desk, "two-phase", day(offset), is_right)
             forms.append(self.due(9)[0]["problem"]["parts"][0]["form"])
         self.assertEqual(forms, ["sequence", "sequence", "order"])
 
@@ -130,9 +124,9 @@ class Schedule(unittest.TestCase):
             return progress.standing(progress.read(self.desk / "progress.json"), unit, LESSONS)["done"]
 
         with ThreadPoolExecutor() as pool:
-            list(pool.map(lambda problem: review.record(self.desk, problem, MONDAY, False), unit.problems[1:]))
+            list(pool.map(lambda problem: record(self.desk, problem, MONDAY, False), unit.problems[1:]))
         self.assertFalse(is_done())
-        review.record(self.desk, unit.problems[0], MONDAY, False)
+        record(self.desk, unit.problems[0], MONDAY, False)
         self.assertTrue(is_done())
         self.assertNotIn("gfs-read", progress.forget("39u", LESSONS, self.desk)["review"], "lesson 20 has it too")
         self.assertFalse(is_done())

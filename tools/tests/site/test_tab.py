@@ -29,9 +29,12 @@ console.log(JSON.stringify(JSON.parse(readFileSync(0, 'utf8')).map(args => calle
 
 
 def in_node(module, function, calls):
-    """The result of a function for each list of arguments. `module` is relative to web/notebook/."""
-    command = ["node", "--input-type=module", "-e", CALLS, (WEB / "notebook" / module).as_uri(), function]
-    return json.loads(subprocess.run(command, input=json.dumps(calls), capture_output=True, text=True, check=True).stdout)
+    """The result of a function for each list of arguments. As in the site, the scripts are all in one folder."""
+    with tempfile.TemporaryDirectory() as folder:
+        for script in [WEB / "package.json", *tab.own_scripts()]:
+            shutil.copy(script, folder)
+        command = ["node", "--input-type=module", "-e", CALLS, Path(folder, module).as_uri(), function]
+        return json.loads(subprocess.run(command, input=json.dumps(calls), capture_output=True, text=True, check=True).stdout)
 
 
 def staged(day, stage="first"):

@@ -5,6 +5,8 @@ const UNREACHABLE = 'The server does not respond. Is JupyterLab still running in
 const NOT_SET_UP = 'Java was not ready. Once set-up has finished, open the exercise again.';
 
 export class Course {
+  /** The Facts that are on their way to progress.json. */
+  facts = null;
   #built = new WeakMap();
   #catalog;
   #questions;
@@ -85,8 +87,11 @@ export class Course {
     return this.#questions ?? [];
   }
 
-  /** Adds facts to progress.json, in its own format. Promises an object, which has a `problem` if that failed. */
-  record(facts) { return this.#ask('record', 'POST', JSON.stringify(facts)).catch(() => ({ problem: UNREACHABLE })); }
+  /** Adds facts to progress.json, in its own format, or rejects. Others go through `facts`, which keeps them until then. */
+  async record(facts) {
+    const { problem } = await this.#ask('record', 'POST', JSON.stringify(facts));
+    if (problem) throw new Error(problem);
+  }
 
   /** Promises what `./course review --json` prints; with the ids that were `seen`, a further round. Rejects with a sentence. */
   async review(seen) {
@@ -95,7 +100,4 @@ export class Course {
     if (problem) throw new Error(problem);
     return items;
   }
-
-  /** Saves the `detail` of the event `distsys-answered`. Promises an object, which has a `problem` if that failed. */
-  answered(detail) { return this.#ask(`review?${new URLSearchParams(detail)}`, 'POST').catch(() => ({ problem: UNREACHABLE })); }
 }

@@ -1,6 +1,6 @@
 // An exercise's screen on both sides of the notebook. The code stays in its cell, and the notebook's kernel checks it.
 import { stopScrolling } from './anchors.js';
-import { saveSoon } from './autosave.js';
+import { keeperOf } from './autosave.js';
 import { element } from './element.js';
 import { declares, sourceOf } from './exercise-cells.js';
 import { Screen, button, part } from './exercise-screen.js';
@@ -202,16 +202,17 @@ export class LabScreen extends Screen {
   /** Promises its error, if any. Rejects if it did not run. */
   async runCell() {
     const { widget } = this.cell, { notes } = this.prerequisites;
-    const status = await statusOf(this.prerequisites.run(widget, {})), failure = notes.failureOf(widget);
+    const status = await statusOf(this.prerequisites.run(widget, {}, { isChecked: true })), failure = notes.obstacleOf(widget);
     if (status !== 'aborted' || failure && await this.prerequisites.failsAlone(widget)) {
       this.complaints = notesOf(widget).concat(tracebackOf(widget) || []).map(printed);
       return tracebackOf(widget) || errorsOf(widget);
     }
     if (!failure) throw new Error('Your cell was canceled before it could finish. Check again.');
-    const fix = this.isFromThePaper ? 'Close the exercise, and fix' : 'Fix';
-    this.complaints = [element('p', { className: 'distsys-note' }, `${fix} the cell with `, notes.linkTo(failure.cell), ' first:'),
-      printed(failure.error)];
-    throw new Error('Your class needs an earlier cell, which failed.');
+    const hasFailed = failure.error !== undefined, verb = hasFailed ? 'Fix' : 'Run';
+    const remedy = this.isFromThePaper ? `Close the exercise, and ${verb.toLowerCase()}` : verb;
+    this.complaints = [element('p', { className: 'distsys-note' }, `${remedy} the cell with `, failure.link, ' first.'),
+      hasFailed ? printed(failure.error) : ''];
+    throw new Error(`Your class needs an earlier cell, which ${hasFailed ? 'failed' : 'has not run'}.`);
   }
 
   async showSolution(stage, compares) {
@@ -240,7 +241,7 @@ export class LabScreen extends Screen {
   onChecked() {
     this.resultRegion.scrollTop = 0;
     dispatchEvent(new Event('distsys-progress'));
-    saveSoon(this.panel);
+    keeperOf(this.panel)?.changed();
   }
 
   useSolution(source) {

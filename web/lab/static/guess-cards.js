@@ -1,7 +1,9 @@
 // A guess is one click: it needs no kernel, and brings out its result and its explanation.
 import { addTo, shielded, whenRendered } from './added.js';
 import { element } from './element.js';
-import { factsOf, guessForm, lock, lockedOption, onGuess, showOutcome } from './guess.js';
+import {
+  PEEKED, factsOf, guessForm, lock, lockedWord, onGuess, savedWord, showOutcome,
+} from './guess.js';
 import { cellsOf, originalsOf } from './planning.js';
 
 /** How tools/course/content/copies.py begins the fold with an explanation. */
@@ -13,7 +15,7 @@ let names = 0;
 export class Guesses {
   /** By a cell's widget, its form. */
   forms = new Map();
-  /** The keys of the questions whose answers the reader has earned, or has asked for. */
+  /** The keys of the questions that the reader has guessed or peeked at in this view. */
   answered = new Set();
   /** By a Markdown cell with a folded explanation, the key of its question. */
   explanations = new Map();
@@ -24,20 +26,23 @@ export class Guesses {
     this.saved = saved;
     // A guess may also come from a cell, or from another tab.
     course.onStanding(panel, async () => {
-      this.saved = await course.saved();
-      const before = this.answered.size;
-      this.update();
-      if (this.answered.size > before) onChange();
+      this.saved = await course.facts.read();
+      if (this.openKeys().length < this.shownOpen) onChange();
     });
   }
 
   /** Whether the outputs of this cell of the lesson give nothing away. */
   allows({ isAnswer, awaits }) {
-    return !isAnswer || awaits.length > 0 && awaits.every((key) => this.answered.has(key));
+    return !isAnswer || awaits.length > 0 && !awaits.some((key) => this.isOpen(key));
+  }
+
+  openKeys() {
+    return this.built.flatMap(({ guess }) => guess && this.isOpen(guess.key) ? [guess.key] : []);
   }
 
   update() {
     if (this.panel.isDisposed) return;
+    this.shownOpen = this.openKeys().length;
     const cells = cellsOf(this.panel.content), originals = originalsOf(cells, this.built);
     const guesses = new Map(cells.map((cell) => [cell.widget, originals.get(cell)?.guess]));
     for (const [widget, form] of this.forms) {
@@ -56,19 +61,13 @@ export class Guesses {
 
   add(widget, guess) {
     const form = shielded(guessForm(guess, `distsys-guess-${++names}`));
-    const skip = element('button', { onclick: () => {
-      skip.replaceWith(guess.right ? `The answer: ${guess.right}.` : '');
-      this.reveal(form);
-    } }, 'Show the answer without guessing');
-    form.append(skip);
-    onGuess(form, async (option) => {
-      lock(form, option);
+    const skip = () => this.guess(form, PEEKED).then(() => showOutcome(form));
+    form.append(element('button', { onclick: skip }, 'Show the answer without guessing'));
+    onGuess(form, async (word, option) => {
+      const shown = this.guess(form, word);
       option.focus({ preventScroll: true }); // so that Shift-Enter goes on from here
-      this.reveal(form);
-      const first = lockedOption(form, this.lesson, await this.course.saved());
-      if (first) lock(form, first); // another tab was first
-      else dispatchEvent(new CustomEvent('distsys-record',
-        { detail: factsOf(form, option, this.lesson) }));
+      await shown;
+      requestAnimationFrame(() => showOutcome(form));
     });
     this.forms.set(widget, form);
     addTo(widget, form);
@@ -76,22 +75,42 @@ export class Guesses {
   }
 
   restore(form) {
-    const option = !form.matches('.locked') && lockedOption(form, this.lesson, this.saved);
-    if (!option) return;
-    lock(form, option);
-    this.answered.add(form.dataset.key);
+    const word = !form.matches('.locked') && lockedWord(form, this.lesson, this.saved);
+    if (word) lock(form, word);
   }
 
-  async reveal(form) {
-    this.answered.add(form.dataset.key);
-    await this.onChange();
-    requestAnimationFrame(() => showOutcome(form));
+  /** Promises that the result is shown. */
+  guess(form, word) {
+    lock(form, word);
+    this.settle(form.dataset.key, word, form);
+    return this.onChange();
   }
 
-  /** Opens the fold once the guess is made. A reader who opens it sooner gets the result too. */
+  /** A question whose cell has been edited has no `form`. */
+  async settle(key, word, form) {
+    this.answered.add(key);
+    const first = form && lockedWord(form, this.lesson, await this.course.facts.read());
+    if (first) lock(form, first); // another tab was first
+    else this.course.facts.add(factsOf(key, word, this.lesson));
+  }
+
+  isOpen(key) {
+    const { words } = this.built.find(({ guess }) => guess?.key === key).guess;
+    const word = savedWord(key, this.lesson, this.saved);
+    return !this.answered.has(key) && ![PEEKED, ...words].includes(word);
+  }
+
+  peek(key) {
+    const form = [...this.forms.values()].find(({ dataset }) => dataset.key === key);
+    if (form) lock(form, PEEKED);
+    this.settle(key, PEEKED, form);
+    this.onChange();
+  }
+
+  /** Opens the fold once the guess is made. */
   explain(widget, key) {
     const open = (node) => {
-      if (!this.answered.has(this.explanations.get(widget))) return;
+      if (this.isOpen(this.explanations.get(widget))) return;
       for (const fold of foldsIn(node)) {
         Object.assign(fold, { open: true, className: 'distsys-explanation' });
       }
@@ -99,13 +118,6 @@ export class Guesses {
     const isNew = !this.explanations.has(widget);
     this.explanations.set(widget, key);
     open(widget.renderer.node);
-    if (!isNew) return;
-    whenRendered(widget, open);
-    widget.renderer.node.addEventListener('toggle', ({ target }) => {
-      const own = this.explanations.get(widget);
-      if (this.answered.has(own) || !foldsIn(widget.renderer.node).includes(target)) return;
-      this.answered.add(own);
-      this.onChange();
-    }, true);
+    if (isNew) whenRendered(widget, open);
   }
 }

@@ -1,15 +1,15 @@
 // What the extension adds where the course is installed on the server.
 // JupyterLite loads the extension too, but without this module.
-import { saveEdits } from './autosave.js';
+import { keepFacts, keepLesson } from './autosave.js';
 import { addCoursePanel } from './course-panel.js';
 import { Course } from './course.js';
 import { element } from './element.js';
 import { addExercisePanel } from './exercise-panel.js';
 import { runPrerequisites } from './prerequisites.js';
 import { showForReading } from './reading.js';
-import { keepRecords } from './records.js';
 import { useServer } from './remaining.js';
 import { addReview } from './review-tab.js';
+import { hideOutputsUntil } from './withheld.js';
 
 const SETUP = {
   running: { message: 'Java is still being set up. Start reading; the lesson’s cells will wait for it.', type: 'in-progress' },
@@ -56,21 +56,22 @@ export async function prepare(shared, paths) {
   const [{ Dialog, Notification }, { CodeCell }, { NotebookActions }, outputarea, { ServerConnection }, { LabIcon }] = await Promise.all(
     ['apputils', 'cells', 'notebook', 'outputarea', 'services', 'ui-components'].map((name) => shared(`@jupyterlab/${name}`)));
   const { Widget } = await shared('@lumino/widgets'), course = new Course(paths, ServerConnection);
+  const { PageConfig } = await shared('@jupyterlab/coreutils'), desk = PageConfig.getOption('distsysDesk');
   document.head.append(...['tokens', 'installed', 'exercise', 'exercise-run', 'exercise-panel', 'lesson', 'reading']
     .map((name) => element('link', { rel: 'stylesheet', href: new URL(`${name}.css`, import.meta.url) })));
   return (services) => {
     waitForSetup(services.app.serviceManager, course, Notification);
     useServer(course);
-    keepRecords(course, Notification);
+    course.facts = keepFacts(course, desk);
     addReview(services, course, Widget);
     addCoursePanel(services, course, { LabIcon, NotebookActions, Widget });
     const prerequisitesOf = runPrerequisites(services.tracker, course, CodeCell, { Dialog, Widget });
     addExercisePanel(services, { course, prerequisitesOf, shared }, { NotebookActions, Widget });
     services.tracker.widgetAdded.connect((_, panel) => {
       if (!course.lessonIn(panel)) return;
-      saveEdits(panel, () => services.app.commands.isToggled('docmanager:toggle-autosave'));
+      keepLesson(panel, services.app, desk);
       startKernelWhenShown(panel, services);
-      showForReading(panel, course, { NotebookActions, Widget, outputarea });
+      hideOutputsUntil(panel, showForReading(panel, course, { NotebookActions, Widget, outputarea }));
       panel.revealed.then(() => panel.isDisposed || showLineNumbers(panel));
     });
   };

@@ -103,9 +103,10 @@ export class Plumbing {
   }
 }
 
-/** A step onto a cell that shows nothing, or onto a check, goes on in the same direction. */
+/** A step onto a cell that shows nothing, or onto a check without a line, goes on in the same direction. */
 export function passOverSilentCells(notebook) {
-  const isPassed = (one) => isSilent(one) || isHidden(one) && one.hasClass('distsys-check');
+  const isPassed = (one) => isSilent(one) || isHidden(one) && one.hasClass('distsys-check')
+    && !one.node.querySelector('.opener');
   notebook.stateChanged.connect((_, { name, oldValue, newValue }) => {
     if (name !== 'activeCellIndex' || oldValue < 0) return;
     const step = Math.sign(newValue - oldValue);

@@ -1,8 +1,11 @@
-// Before a lesson's cell runs, this runs the cells above it that it needs and that the kernel lacks.
+// Before a lesson's cell runs, this runs the cells above it that it needs and that the kernel lacks. It never runs the learner's own
+// statements unasked, nor a cell that has failed. Here a "cell" is a part of one: see parts.js.
 // Like Run All, it sends them all without waiting: after an error, the kernel drops the rest (distsys.kernel.StopOnError).
-import { cellsOf, loadPlanner, originalsOf } from './planning.js';
+import { Failures } from './failures.js';
+import { partsOf } from './parts.js';
+import { loadPlanner } from './planning.js';
 import { isHidden } from './plumbing.js';
-import { mayBeReal, planAroundRealSystems } from './real-systems.js';
+import { planAroundRealSystems } from './real-systems.js';
 import { RunNotes, statusOf } from './run-notes.js';
 
 /** In milliseconds. A cell that once took longer is not run again without asking. */
@@ -15,12 +18,14 @@ const CHECK = /^\s*(?:grade|submit)\([^;]*\);?\s*(?:\/\/.*\s*)?$/;
 const ROOM = /\.dashboard\(\)/;
 
 /**
- * By session, which all views of a notebook share: the `ledger` of the cells that its kernel has been sent, their `imports`, and the
- * failed cells that the learner has `skipped`, each with its source at that time.
+ * By session, which all views of a notebook share: the `ledger` of the cells that its kernel has been sent, their `imports`, those that
+ * are `pending`, and the cells that the learner has `skipped`, each with its source at that time.
  */
 const sentTo = new WeakMap();
+const failures = new Failures();
 
-const isCostly = (cell) => cell.wasSlow || REAL_LIBRARY.test(cell.source);
+const isCostly = (cell) => cell.wasSlow || cell.isLive || REAL_LIBRARY.test(cell.source);
+const hasCode = (cell) => cell.isOwn && cell.parsed.snippets.some(({ declares }) => declares.length);
 
 class Prerequisites {
   /** Requests are sent in order, although one may have to wait for a dialog. */
@@ -32,101 +37,137 @@ class Prerequisites {
   /** `execute` is JupyterLab's own CodeCell.execute. */
   constructor(panel, course, execute, ui) {
     Object.assign(this, { panel, course, execute, notes: new RunNotes(panel.content, ui) });
-    const forget = () => sentTo.delete(panel.sessionContext);
+    const forget = () => {
+      this.sent?.pending[0]?.fail('The kernel was restarted while this cell was running.');
+      sentTo.delete(panel.sessionContext);
+    };
     panel.sessionContext.kernelChanged.connect(forget);
     panel.sessionContext.statusChanged.connect((_, status) => /restarting|dead/.test(status) && forget());
   }
 
   get sent() { return sentTo.get(this.panel.sessionContext); }
 
-  /** Promises the kernel's reply, as CodeCell.execute does. */
-  async run(widget, metadata) {
+  /**
+   * Promises the kernel's reply, as CodeCell.execute does. The learner has `agreed` to run those cells too. A run that `isChecked` must
+   * not use an outdated value.
+   */
+  async run(widget, metadata, { agreed = [], isChecked = false } = {}) {
     const { generation } = this;
     widget.model.executionState = 'running';
-    const sending = this.turn.then(() => this.sendWithNeeds(widget, metadata, generation));
+    const sending = this.turn.then(() => this.sendWithNeeds(widget, metadata, { generation, agreed, isChecked }));
     this.turn = sending.catch(() => {});
     return (await sending).reply;
   }
 
   /** Promises the widgets that a cell has `needed`, the `names` that it declares, and whether it `isFresh` in the kernel. */
   async inspect(widget) {
-    const planner = await loadPlanner(), cells = cellsOf(this.panel.content), cell = cells.find((one) => one.widget === widget);
-    if (!planner) return { needed: [], isFresh: false };
-    this.plan(planner, cells);
+    const cell = await this.plan(widget);
+    if (!cell) return { needed: [], isFresh: false };
+    const own = [cell.declarations ?? [], cell].flat(), needed = new Set(this.analysis.get(cell).plan.map((one) => one.widget));
     return {
-      needed: this.analysis.get(cell).plan.filter((one) => one !== cell).map((one) => one.widget), names: cell.parsed.names,
-      isFresh: widget.model.executionState !== 'running' && this.sent.ledger.isFresh(cell, this.analysis),
+      needed: [...needed].filter((one) => one !== widget), names: own.flatMap((one) => one.parsed.names),
+      isFresh: widget.model.executionState !== 'running' && own.every((one) => this.sent.ledger.isFresh(one, this.analysis)),
     };
   }
 
+  /** Brings the `cells` and their `analysis` up to date. Promises the widget's cell; undefined without the planner. */
+  async plan(widget) {
+    const [planner, built] = await Promise.all([loadPlanner(), this.course.built(this.panel)]);
+    if (!planner || this.panel.isDisposed) return undefined;
+    this.cells = partsOf(this.panel.content, built.cells, planner);
+    const known = [...this.analysis ?? []], isKnown = (cell, at) => known[at]?.[0] === cell && known[at][1].source === cell.source;
+    if (known.length !== this.cells.length || !this.cells.every(isKnown)) this.analysis = planner.analyze(this.cells);
+    if (!this.sent) {
+      sentTo.set(this.panel.sessionContext, { ledger: new planner.Ledger(), imports: new Set(), pending: [], skipped: new Map() });
+    }
+    return this.cells.findLast((one) => one.widget === widget);
+  }
+
   /** Promises `{ reply }`, so that the next request need not wait for the reply itself. */
-  async sendWithNeeds(widget, metadata, generation) {
-    const { content, sessionContext } = this.panel;
-    const [planner, built] = await Promise.all([loadPlanner(), this.course.built(this.panel), sessionContext.ready]);
+  async sendWithNeeds(widget, metadata, { generation, agreed, isChecked }) {
+    const { sessionContext } = this.panel;
+    await sessionContext.ready;
+    const target = await this.plan(widget);
     if (generation !== this.generation || widget.isDisposed) throw canceled(widget);
     widget.model.executionState = 'idle';
     this.notes.remove(widget);
-    if (!planner || !sessionContext.session?.kernel || !widget.model.sharedModel.getSource().trim()) {
+    if (!target || !sessionContext.session?.kernel || !widget.model.sharedModel.getSource().trim()) {
       return { reply: this.execute(widget, sessionContext, metadata) };
     }
-    const cells = cellsOf(content), target = cells.find((one) => one.widget === widget);
-    this.plan(planner, cells);
-    const originals = originalsOf(cells, built.cells), replies = [];
-    const isQuiet = (cell) => originals.get(cell)?.isAnswer && !cell.widget.model.outputs.length, sent = [];
+    const sent = [], replies = [], isHeld = (cell) => this.isHeld(cell) && !agreed.includes(cell);
     const isPassedOver = (cell) => isHidden(cell.widget) && !CHECK.test(cell.source) && !this.mayAsk(cell) && !sent.includes(cell)
-      && !this.isSkipped(cell) && !ROOM.test(cell.source);
+      && !this.isSkipped(cell) && !ROOM.test(cell.source) && ![cell, ...this.missing(cell)].some(isHeld);
     const needsRoom = this.analysis.get(target).plan.some((cell) => ROOM.test(cell.source));
     if (!needsRoom) this.sent.ledger.forgetOutdated(target, this.analysis, isPassedOver);
+
+    const held = this.missing(target).filter(isHeld);
+    const again = (more) => this.run(widget, {}, { agreed: [...agreed, ...more], isChecked }).catch(console.warn);
+    const remedies = { run: again, skip: (cells) => this.skip(cells) ?? again([]), maySkip: (cells) => !cells.some(hasCode) };
+    // As in plain Jupyter, the learner's own cell runs with the values that the kernel has.
+    const isKnown = (cell) => !hasCode(cell) && cell.parsed.names.every((name) => this.sent.ledger.declarers.has(name));
+    const runsAnyway = target.isOwn && !isChecked && !CHECK.test(target.source) && held.every(isKnown);
+    const obstacles = held.map((cell) => ({ cell, error: failures.errorOf(cell, this.analysis) }));
+    if (held.length && !runsAnyway) {
+      this.notes.hold(target, obstacles, this.analysis, remedies);
+      this.generation++;
+      throw canceled(widget);
+    }
+    const isFree = (cell) => !this.analysis.get(cell).plan.some((one) => held.includes(one));
     // A hidden cell must not miss its turn: later, it would see what the cells below it have changed.
     for (let next; next !== target;) {
       next = this.sent.ledger.overtaken(target, this.analysis, isPassedOver) ?? target;
-      const missing = [...await this.agreed(next, (cell) => !originals.get(cell)), ...next === target ? [] : [next]];
-      replies.push(...this.sendAbove(target, cells, missing, isQuiet));
+      const wanted = await this.agreed(next, this.missing(next).filter(isFree), agreed);
+      const missing = [...wanted.filter((cell) => !wanted.some((one) => one.declarations === cell)), ...next === target ? [] : [next]];
+      replies.push(...this.sendAbove(target, missing, (cell) => cell.isQuiet));
       sent.push(...missing);
     }
-    if (sent.length) this.notes.tell(widget, sent, replies, (failed) => this.runWithout(failed, target));
+    if (held.length) this.notes.warn(target, obstacles, this.analysis, remedies);
+    if (sent.length) this.notes.tell(target, sent, replies, this.analysis, remedies);
     return { reply: this.send(target, metadata, false) };
   }
 
   /** Sends the `chosen` cells, and of the others above the target only their imports. Returns the replies to the first. */
-  sendAbove(target, cells, chosen, isQuiet) {
-    return cells.slice(0, cells.indexOf(target)).flatMap((cell) => chosen.includes(cell) ? [this.send(cell, {}, isQuiet(cell))]
-      : this.sendImports(cell) ?? []);
+  sendAbove(target, chosen, isQuiet) {
+    return this.cells.slice(0, this.cells.indexOf(target.declarations ?? target))
+      .flatMap((cell) => chosen.includes(cell) ? [this.send(cell, {}, isQuiet(cell))] : this.sendImports(cell) ?? []);
   }
+
+  /** Whether only the learner may start this cell. */
+  isHeld(cell) { return cell.isManual || failures.errorOf(cell, this.analysis) !== undefined; }
 
   isSkipped(cell) { return this.sent.skipped.get(cell) === cell.source; }
 
+  /** The planner errs on the safe side, so a cell may work without one that it seems to need. */
+  skip(cells) {
+    for (const cell of cells) this.sent?.skipped.set(cell, cell.source);
+  }
+
   /** Whether running this cell could need the learner's consent. */
-  mayAsk(cell) { return this.analysis.get(cell).plan.some((one) => isCostly(one) || mayBeReal(one)); }
+  mayAsk(cell) { return this.analysis.get(cell).plan.some(isCostly); }
+
+  /** What the kernel lacks for a cell, apart from that cell's own declarations. */
+  missing(target) {
+    const matters = (also) => (cell, name, declarer) => !this.isSkipped(declarer) && also(cell, name, declarer);
+    return planAroundRealSystems(target, this.analysis, (also) => this.sent.ledger.missing(target, this.analysis, matters(also))
+      .filter((cell) => cell !== target.declarations && !CHECK.test(cell.source) && !this.isSkipped(cell)));
+  }
 
   /** Quietly runs what a cell needs, so that the kernel can complete its names. */
   async prepare(widget) {
-    const planner = await loadPlanner(), cells = cellsOf(this.panel.content), target = cells.find((one) => one.widget === widget);
-    if (!planner || !target) return;
-    this.plan(planner, cells);
+    const target = await this.plan(widget);
+    if (!target) return;
     // Only declarations: a cell that changes a variable must not run behind the learner's back.
     const onlyDeclares = (cell) => !this.mayAsk(cell) && [...this.analysis.get(cell).reads.keys()]
       .every((name) => !this.analysis.get(cell).writes.has(name) || cell.parsed.names.includes(name) || cell.isSetup);
-    const missing = this.sent.ledger.missing(target, this.analysis).filter((cell) => !CHECK.test(cell.source));
-    const stop = missing.findIndex((cell) => !onlyDeclares(cell) || this.isSkipped(cell));
-    await Promise.all(this.sendAbove(target, cells, missing.slice(0, stop < 0 ? undefined : stop), () => true).map(statusOf));
+    const missing = this.missing(target), stop = missing.findIndex((cell) => !onlyDeclares(cell) || this.isHeld(cell));
+    await Promise.all(this.sendAbove(target, missing.slice(0, stop < 0 ? undefined : stop), () => true).map(statusOf));
   }
 
-  plan({ analyze, Ledger, parse }, cells) {
-    const known = [...this.analysis ?? []], isKnown = (cell, at) => known[at]?.[0] === cell && known[at][1].source === cell.source;
-    if (!cells.every(isKnown)) this.analysis = analyze(cells);
-    for (const cell of cells) cell.parsed = parse(cell.source);
-    if (!this.sent) sentTo.set(this.panel.sessionContext, { ledger: new Ledger(), imports: new Set(), skipped: new Map() });
-  }
-
-  /** Promises those of the missing cells that the learner wants to run. */
-  async agreed(target, isOwn) {
-    const missing = (matters) => this.sent.ledger.missing(target, this.analysis, matters)
-      .filter((cell) => !CHECK.test(cell.source) && !this.isSkipped(cell));
-    const { toRun, real } = planAroundRealSystems(target, this.analysis, { isOwn, missing });
-    const costly = toRun.filter((cell) => isCostly(cell) || real.has(cell));
+  /** Promises those of the `missing` cells that the learner wants to run. They have already `agreed` to some. */
+  async agreed(target, missing, agreed) {
+    const costly = missing.filter((cell) => isCostly(cell) && !agreed.includes(cell));
     const choice = costly.length ? await this.notes.ask(costly) : 'all';
-    if (choice && this.sent) return choice === 'all' ? toRun : []; // the kernel may have died during the dialog
+    if (choice && this.sent) return choice === 'all' ? missing : []; // the kernel may have died during the dialog
     this.generation++;
     throw canceled(target.widget);
   }
@@ -136,42 +177,46 @@ class Prerequisites {
    * an error of its own.
    */
   async failsAlone(widget) {
-    const cell = cellsOf(this.panel.content).find((one) => one.widget === widget);
-    if (!cell.parsed.isGuessed || await statusOf(this.send(cell, {}, false)) !== 'error') return false;
+    const cell = await this.plan(widget), isGuessed = cell && [cell, cell.declarations].some((one) => one?.parsed.isGuessed);
+    if (!isGuessed || await statusOf(this.send(cell, {}, false)) !== 'error') return false;
     this.notes.remove(widget);
     return true;
   }
 
-  /** The planner errs on the safe side, so a cell may work although one that it seems to need has failed. */
-  runWithout(failed, target) {
-    this.sent?.skipped.set(failed, failed.source);
-    this.run(target.widget, {}).catch(console.warn);
-  }
-
-  /** A cell that answers a prediction `isQuiet`, since the learner has not asked to see it. */
+  /** A cell's last part stands for all of the cell. One that `isQuiet` shows no output. */
   send(cell, metadata, isQuiet) {
-    const { sent } = this, sentAt = performance.now();
-    sent.ledger.begin(cell, this.analysis)();
-    const run = sent.ledger.runs.get(cell);
+    const { sent, analysis } = this, sentAt = performance.now(), parts = [cell.declarations ?? [], cell].flat();
+    for (const part of parts) {
+      sent.ledger.begin(part, analysis)();
+      sent.skipped.delete(part);
+      failures.forget(part);
+    }
+    const runs = parts.map((part) => sent.ledger.runs.get(part)), request = { fail: failures.begin(cell, analysis) };
     const reply = isQuiet ? this.request(cell.source, true, { cellId: cell.widget.model.id })
       : this.execute(cell.widget, this.panel.sessionContext, metadata);
     cell.lastReply = reply;
-    this.noteImports(cell, reply);
-    statusOf(reply).then((status) => {
+    sent.pending.push(request);
+    for (const part of parts) this.noteImports(part, reply);
+    reply.catch(() => {}).then((message) => {
+      const { status = 'aborted', evalue = '' } = message?.content ?? {};
+      sent.pending.splice(sent.pending.indexOf(request), 1);
       // JupyterLab clears the [*] only of those dropped cells that it has sent itself.
       if (cell.lastReply === reply && !cell.widget.isDisposed) cell.widget.model.executionState = 'idle';
       const hasRun = status === 'ok' || status === 'error' && cell.mayFail;
-      if (!hasRun && sent.ledger.runs.get(cell) === run) sent.ledger.runs.delete(cell);
+      for (const [at, part] of parts.entries()) if (!hasRun && sent.ledger.runs.get(part) === runs[at]) sent.ledger.runs.delete(part);
+      if (status === 'error' && !hasRun && cell.lastReply === reply) request.fail(evalue);
       if (status !== 'aborted' && !cell.isSetup) cell.wasSlow = performance.now() - Math.max(sentAt, this.lastReplyAt) > LONG;
       this.lastReplyAt = performance.now();
     });
     return reply;
   }
 
-  /** The planner does not follow imports, so a cell gets all that are above it. */
+  /** The planner does not follow imports, so a cell gets all that are above it. One that is wrong must not hold up the others. */
   sendImports(cell) {
-    const { imports } = cell.parsed;
-    if (imports.some((line) => !this.sent.imports.has(line))) this.noteImports(cell, this.request(imports.join('\n'), false));
+    const lines = cell.parsed.imports.filter((line) => !this.sent.imports.has(line));
+    for (const some of cell.isOwn ? lines.map((line) => [line]) : [lines]) {
+      if (some.length) this.noteImports({ parsed: { imports: some } }, this.request(some.join('\n'), false));
+    }
   }
 
   async noteImports(cell, reply) {

@@ -9,6 +9,7 @@ import { Previews } from './previews.js';
 import { remembered } from './remembered.js';
 import { placeOnRoute } from './route.js';
 import { addScripts } from './scripts.js';
+import { Withheld } from './withheld.js';
 import { addWrittenForms } from './written-cells.js';
 
 const READING = 'distsys-reading', PLAIN = 'distsys-plain', SETTING = 'all cells';
@@ -47,7 +48,7 @@ function addPlace(panel, course) {
 
 /** `ui` has NotebookActions, Widget and the module `outputarea`. */
 export async function showForReading(panel, course, ui) {
-  const loading = Promise.all([course.built(panel), course.saved(), panel.context.ready]);
+  const loading = Promise.all([course.built(panel), course.facts.read(), panel.context.ready]);
   const [{ cells, scripts }, saved] = await loading;
   if (panel.isDisposed || !cells.length) return;
   const { content, model, sessionContext } = panel;
@@ -56,6 +57,7 @@ export async function showForReading(panel, course, ui) {
   const update = async () => {
     if (panel.isDisposed) return;
     guesses.update();
+    withheld.update();
     plumbing.update();
     await previews.update();
     await plumbing.clearOutdated();
@@ -63,6 +65,7 @@ export async function showForReading(panel, course, ui) {
     panel.node.dispatchEvent(new Event('distsys-cells-hidden'));
   };
   const guesses = new Guesses(panel, course, cells, { saved, onChange: update });
+  const withheld = new Withheld(panel, cells, guesses);
   const isShown = (original) => guesses.allows(original);
   const previews = new Previews(panel, cells, ui.outputarea, isShown);
   const plumbing = new Plumbing(panel, cells, { previews, isShown, run });
@@ -76,5 +79,5 @@ export async function showForReading(panel, course, ui) {
     clearTimeout(timer);
     timer = setTimeout(update, TYPING_PAUSE);
   });
-  await update();
+  update();
 }

@@ -15,11 +15,22 @@ const BELOW_INPUT = 2;
 /** Promises "ok", "error" or "aborted". A restart or a second run cancels the wait for a reply. */
 export const statusOf = (reply) => reply.then((message) => message?.content.status ?? 'aborted', () => 'aborted');
 
-function labelOf({ isSetup, source, parsed }) {
+/** By one of the `used` names, or else by the cell's class, its first variable or its first line of code. */
+function labelOf({ isSetup, source, parsed }, used = new Set()) {
   if (isSetup) return 'the imports';
-  const label = [...source.matchAll(OUTER_TYPE)].at(-1)?.[1] ?? parsed.names[0] ?? source.trim().split('\n')[0];
+  const types = [...source.matchAll(OUTER_TYPE)].map((match) => match[1]), isUsed = (name) => used.has(name);
+  const line = source.split('\n').find((one) => !/^\s*(?:import |\/\/|$)/.test(one))?.trim() ?? 'the imports';
+  const label = types.findLast(isUsed) ?? parsed.names.find(isUsed) ?? types.at(-1) ?? parsed.names[0] ?? line;
   return label.length > LONGEST_LABEL ? `${label.slice(0, LONGEST_LABEL)}…` : label;
 }
+
+/** The names that the cells after this one in a target's plan mention. */
+const usedAfter = (cell, target, analysis) => {
+  const { plan } = analysis.get(target);
+  return new Set(plan.slice(plan.indexOf(cell) + 1).flatMap(({ parsed }) => parsed.snippets.flatMap(({ uses }) => uses)));
+};
+const remedy = (label, onclick) => element('button', { className: 'distsys-remedy', onclick }, label);
+const separated = (items) => items.flatMap((item, at) => [at ? ', ' : '', item]);
 
 /** Names the cells and gives their reason once; empty if there are none. */
 function describe(cells, singular, plural) {
@@ -38,44 +49,70 @@ export class RunNotes {
 
   remove(widget) { this.notes.get(widget)?.dispose(); }
 
-  /** If a cell that this one needs has failed: that `cell` and its `error`. */
-  failureOf(widget) {
+  /** If a cell that this one needs has kept it from running: a `link` to that cell, and its `error` if it has failed. */
+  obstacleOf(widget) {
     const note = this.notes.get(widget);
-    return note?.isDisposed ? undefined : note?.failure;
+    return note?.isDisposed ? undefined : note?.obstacle;
   }
 
-  linkTo(cell) {
-    const { id } = cell.widget.model;
-    return element('button', { title: 'Go to this cell', onclick: () => goTo(this.notebook, id, ERROR) }, labelOf(cell));
+  linkTo(cell, target, analysis) {
+    const { id } = cell.widget.model, label = labelOf(cell, usedAfter(cell, target, analysis));
+    return element('button', { title: 'Go to this cell', onclick: () => goTo(this.notebook, id, ERROR) }, label);
   }
 
-  /** `replies` are those to the `cells`. */
-  async tell(widget, cells, replies, runAnyway) {
-    const links = cells.filter((cell) => !isHidden(cell.widget)).map((cell) => this.linkTo(cell)), others = links.length - MOST_LINKS;
-    const list = [...links.slice(-MOST_LINKS).flatMap((link, at) => [at ? ', ' : '', link]), others > 0 ? ` and ${others} more.` : '.'];
-    const node = element('div', { className: 'distsys-note', role: 'status' }, 'First running what this cell needs: ', ...list);
+  /** Replaces a cell's note. */
+  add({ widget }, ...content) {
+    const node = element('div', { className: 'distsys-note', role: 'status' }, ...content);
     node.dataset.lmSuppressShortcuts = 'true'; // or Enter on a button would open the cell's editor
     const note = new this.ui.Widget({ node });
-    note.setHidden(!links.length); // cells that are out of sight are no news
-    for (const cell of cells) this.remove(cell.widget);
+    this.remove(widget);
     this.notes.set(widget, note);
     widget.ready.then(() => note.isDisposed || widget.layout.insertWidget(BELOW_INPUT, note));
+    return note;
+  }
+
+  /**
+   * The target did not run. Each of the `obstacles` is a `cell`, with its `error` if it has failed. The `remedies` can `run(cells)` or
+   * `skip(cells)` them and then run the target, and tell whether it `maySkip(cells)`.
+   */
+  hold(target, obstacles, analysis, remedies) {
+    const cells = obstacles.map(({ cell }) => cell), failed = obstacles.find(({ error }) => error !== undefined);
+    const linkTo = (cell) => this.linkTo(cell, target, analysis), isOne = cells.length === 1;
+    const why = failed ? ['the cell with ', linkTo(failed.cell), ', which failed or was stopped. ']
+      : [`your cell${isOne ? '' : 's'} with `, ...separated(cells.map(linkTo)), `, which ${isOne ? 'has' : 'have'} to run first. `];
+    const label = failed && isOne ? 'Run that cell again' : `Run ${isOne ? 'that cell' : 'your cells'} first`;
+    const note = this.add(target, 'This cell did not run. It needs ', ...why,
+      remedy(label, () => remedies.run(cells)),
+      remedies.maySkip(cells) ? remedy('Run this cell anyway', () => remedies.skip(cells)) : '',
+      failed ? element('pre', {}, failed.error) : ''); // a cell that ran quietly does not show it
+    note.obstacle = { link: linkTo((failed ?? obstacles[0]).cell), error: failed?.error };
+    note.addClass(failed ? 'distsys-failed' : 'distsys-held');
+    if (failed) showFailed(failed.cell.widget);
+  }
+
+  /** The target runs, but with values that the `obstacles` would change. */
+  warn(target, obstacles, analysis, remedies) {
+    const cells = obstacles.map(({ cell }) => cell), isOne = cells.length === 1;
+    this.add(target, `This may use old values: the cell${isOne ? '' : 's'} with `,
+      ...separated(cells.map((cell) => this.linkTo(cell, target, analysis))), ` ${isOne ? 'is' : 'are'} not up to date. `,
+      remedy(`Run ${isOne ? 'it' : 'them'} first`, () => remedies.run(cells)));
+  }
+
+  /** `replies` are those to the `cells`. A warning is more important, and stays. */
+  async tell(target, cells, replies, analysis, remedies) {
+    const links = cells.filter((cell) => !isHidden(cell.widget)).map((cell) => this.linkTo(cell, target, analysis));
+    const others = links.length - MOST_LINKS, isWarned = this.notes.get(target.widget)?.isDisposed === false;
+    for (const cell of cells) this.remove(cell.widget);
+    const note = isWarned ? this.notes.get(target.widget) : this.add(target, 'First running what this cell needs: ',
+      ...separated(links.slice(-MOST_LINKS)), others > 0 ? ` and ${others} more.` : '.');
+    note.setHidden(!isWarned && !links.length); // cells that are out of sight are no news
 
     const statuses = await Promise.all(replies.map(statusOf));
     const failed = cells.findIndex((cell, at) => statuses[at] === 'error' && !cell.mayFail);
-    if (failed >= 0) {
-      const { evalue } = (await replies[failed]).content; // a cell that ran quietly does not show it
-      note.failure = { cell: cells[failed], error: evalue };
-      note.addClass('distsys-failed');
-      note.show();
-      showFailed(cells[failed].widget);
-      node.replaceChildren('This cell did not run. It needs the cell with ', this.linkTo(cells[failed]), ', which failed or was stopped. ',
-        element('button', { onclick: () => runAnyway(cells[failed]) }, 'Run this cell anyway'), element('pre', {}, evalue));
-    } else if (statuses.includes('aborted')) {
-      note.dispose();
-    } else {
-      node.firstChild.textContent = 'First ran what this cell needs: ';
-    }
+    if (note.isDisposed) return;
+    if (failed >= 0) this.hold(target, [{ cell: cells[failed], error: (await replies[failed]).content.evalue }], analysis, remedies);
+    else if (statuses.includes('aborted')) note.dispose();
+    else if (!isWarned) note.node.firstChild.textContent = 'First ran what this cell needs: ';
   }
 
   /** Promises "all" or "only"; undefined if the learner cancels. */

@@ -1,5 +1,6 @@
 // A written question's form. It reads and writes the answer's cell, which stays plain Markdown.
 import { addTo, rendered, shielded, whenRendered } from './added.js';
+import { keeperOf } from './autosave.js';
 import { SILENT } from './plumbing.js';
 import { WrittenForm, boxesIn } from './written.js';
 
@@ -10,11 +11,13 @@ const sourceOf = ({ model }) => model.sharedModel.getSource();
 const hasTag = ({ model }, wanted) =>
   model.type === 'markdown' && [model.getMetadata('tags')].flat().some(wanted);
 
-async function addForm(notebook, question, answer, model) {
+async function addForm(panel, question, answer, model) {
+  const notebook = panel.content;
   const [asked, ours] = await Promise.all([question, model]
     .map((widget) => rendered(notebook, sourceOf(widget))));
   const write = (text) => answer.model.sharedModel.setSource(text || NO_ANSWER);
-  const form = new WrittenForm(boxesIn(asked), ours.querySelector('details'), write);
+  const form = new WrittenForm(boxesIn(asked), ours.querySelector('details'), write,
+    keeperOf(panel));
   const read = () => form.show(sourceOf(answer) === NO_ANSWER ? '' : sourceOf(answer));
   read();
   // Setting a source first empties it.
@@ -28,13 +31,14 @@ async function addForm(notebook, question, answer, model) {
 }
 
 /** Only where the three cells are as the course gave them: a question, an answer, and ours. */
-export function addWrittenForms({ content }) {
+export function addWrittenForms(panel) {
+  const { content } = panel;
   for (const [at, answer] of content.widgets.entries()) {
     const [question, model] = [content.widgets[at - 1], content.widgets[at + 1]];
     const isAsked = question && hasTag(question, (tag) => /^written:/.test(tag));
     if (isAsked && hasTag(answer, (tag) => /^answer:/.test(tag)) && model
       && sourceOf(model).startsWith('<details><summary>')) {
-      addForm(content, question, answer, model).catch(console.warn);
+      addForm(panel, question, answer, model).catch(console.warn);
     }
   }
 }

@@ -10,11 +10,12 @@
     async get() {
       document.head.append(Object.assign(document.createElement('link'),
         { rel: 'stylesheet', href: new URL('../assets/tokens.css', top) }));
-      const [{ kernelPlugin }, { linksPlugin }, { savingPlugin }, services, notebook, menus] = await Promise.all([
-        ...['kernel.js', 'links.js', 'saving.js'].map(file => import(new URL(file, top))),
+      const [{ kernelPlugin }, { linksPlugin }, { savingPlugin }, { guessingPlugin }, services, notebook, menus] = await Promise.all([
+        ...['kernel.js', 'links.js', 'saving.js', 'guessing.js'].map(file => import(new URL(file, top))),
         ...['@jupyterlite/services', '@jupyterlab/notebook', '@jupyterlab/mainmenu'].map(shared),
       ]);
-      return () => ({ default: [kernelPlugin(services), linksPlugin(notebook), savingPlugin(menus)], __esModule: true });
+      const plugins = [kernelPlugin(services), linksPlugin(notebook), savingPlugin(menus), guessingPlugin(notebook)];
+      return () => ({ default: plugins, __esModule: true });
     },
   };
 })();

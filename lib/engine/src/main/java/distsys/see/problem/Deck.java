@@ -21,7 +21,7 @@ public record Deck(String id, String title, List<Problem> problems) implements S
     /** tools/course/install/practice_script.py joins the same parts for the pages that have no Java. */
     private static final Scripts.Script SCRIPT = Scripts.script(Sheet.resource("problem/problem.css"), "live/elements", "live/attempt",
             "problem/units", "problem/typing", "problem/marking", "problem/fields", "problem/run", "problem/argument", "problem/card",
-            "problem/review", "problem/start");
+            "problem/deck", "problem/review", "problem/start");
 
     /** @throws IllegalArgumentException if there is no problem, or the id has anything but lowercase letters, digits and hyphens */
     public Deck {

@@ -37,8 +37,8 @@ public final class Console implements Responders.Responder {
     }
 
     private static String roomScript() {
-        return Scripts.ofControls(Sheet.resource("room/room.css"), "live/elements", "touch/asking", "room/common", "room/charts",
-                "room/evidence", "room/controls", "room/console", "room/room");
+        return Scripts.ofControls(Sheet.resource("room/room.css"), "live/elements", "live/attempt", "touch/asking", "room/common",
+                "room/charts", "room/evidence", "room/controls", "room/console", "room/room");
     }
 
     private String element(String name, String action, String html) {

@@ -18,6 +18,8 @@ class Board {
   wasSolved = false;
   /** Whether a link has brought moves, even if they were refused. */
   hasFollowedLink = false;
+  /** The saved games, which the next move replaces. */
+  games = [];
 
   budgets = part("div", "budgets");
   cards = part("div", "cards");
@@ -79,14 +81,15 @@ class Board {
   /** Goes on with the player's last game, and keeps each move from now on. */
   resume() {
     if (!this.level.id) return;
-    this.save = Attempt(`level ${this.level.id}`, (saved, {levels}) => {
-      if (this.moves.length || this.hasFollowedLink) return;
+    this.save = Attempt(`level ${this.level.id}`, (games, {levels}) => {
+      const [saved] = this.games = games;
+      if (saved?.isOwn || this.hasFollowedLink || this.win || this.ownWin || this.moves.length && !saved) return;
       this.wasSolved = Boolean(levels?.[this.level.id]);
       this.isKnown ||= saved?.isKnown === true;
       const moves = this.changed.follow(Array.isArray(saved?.moves) ? saved.moves.slice(0, MOST_MOVES) : []);
       const isProved = saved?.isProved === true && !this.level.shortest;
       // Drawing replaces every button, and the player may be about to press one.
-      if (moves.length || isProved || this.isKnown) this.draw(moves, isProved);
+      if (moves.length || this.moves.length || isProved || this.isKnown) this.draw(moves, isProved);
       else this.drawBudgets();
     });
   }
@@ -161,7 +164,9 @@ class Board {
   /** Shows what the player has just done. */
   show(moves, isProved = false) {
     this.draw(moves, isProved);
-    if (!this.win && !this.ownWin) this.save?.({moves: moves.map(({text}) => text), isProved, isKnown: this.isKnown});
+    if (this.win || this.ownWin || !this.save) return;
+    this.games = [this.save({moves: moves.map(({text}) => text), isProved, isKnown: this.isKnown}, this.games)];
+    this.sharing.forgetLink();
   }
 
   draw(moves, isProved = false) {

@@ -40,5 +40,14 @@ function Sharing(level, board) {
     board.element.scrollIntoView({block: "end"});
   }
 
-  return {open, followLink};
+  /** Once the player has moved, a reload must bring back their game, not the link's. */
+  function forgetLink() {
+    const wanted = new URLSearchParams(location.hash.slice(1));
+    board.hasFollowedLink = false;
+    if (wanted.get("level") !== level.id || !wanted.has("moves")) return;
+    wanted.delete("moves");
+    history.replaceState(history.state, "", `#${wanted}`);
+  }
+
+  return {open, followLink, forgetLink};
 }

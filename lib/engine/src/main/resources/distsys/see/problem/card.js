@@ -1,4 +1,4 @@
-// A problem with its fields and feedback, and a deck that deals one after another.
+// A problem with its fields and feedback.
 
 /** The learner's own date, such as 2027-01-31. */
 function today() {
@@ -108,42 +108,4 @@ function turnTo(card, title, note, ...content) {
   if (!wasShown) return;
   heading.focus({preventScroll: true});
   heading.scrollIntoView({block: "nearest"});
-}
-
-const RESULTS = {right: "✓ solved", corrected: "✓ solved after a miss", missed: "not solved yet", tried: "you have tried this one"};
-
-/** `name` tells this deck from others of its kind, and from an earlier release's. */
-function deckCard({id, title, problems}, name) {
-  const card = make("div", {class: "pr-card", "data-problem": id}), standing = make("span", {});
-  let result = "", solvedAt;
-  const setResult = (latest) => {
-    result = Object.hasOwn(RESULTS, latest) ? latest : "";
-    standing.textContent = RESULTS[result] ?? "";
-  };
-  function deal(version, saved) {
-    const next = () => {
-      deal((version + 1) % problems.length);
-      save({version: (version + 1) % problems.length, result, solvedAt});
-    };
-    const counted = (isRight) => {
-      report(card, id, isRight);
-      if (!["right", "corrected"].includes(result)) setResult(isRight && result !== "missed" ? "right" : "missed");
-    };
-    const changed = (state, isSolved) => {
-      if (isSolved && result === "missed") setResult("corrected");
-      if (isSolved) solvedAt = new Date().toISOString();
-      save({...state, version, result, solvedAt});
-    };
-    turnTo(card, title, [version ? `version ${version + 1} of ${problems.length} ` : "", standing],
-      problemForm(problems[version], counted, problems.length > 1 ? [button("Another one", next)] : [], {saved, changed}));
-  }
-  deal(0);
-  const save = Attempt(`problem ${id} ${name}`, (saved, {review}) => {
-    setResult(saved?.result || (review?.[id] ? "tried" : ""));
-    solvedAt = saved?.solvedAt;
-    if (!Number.isInteger(saved?.version) || !problems[saved.version]) return;
-    card.replaceChildren(); // so that the reader is not taken there
-    deal(saved.version, saved);
-  });
-  return card;
 }

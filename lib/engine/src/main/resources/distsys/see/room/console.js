@@ -34,7 +34,7 @@ function Console(first, status, change, leave) {
   const trouble = statusLine(), look = async what => (await ask({who: state.who, look: what}, trouble))?.found;
   const strip = Strip(status), charts = first.graphs.map((graph, i) => Chart(graph.title, i === 0, moveCursor));
   const history = make("div", {"class": "ds-history", role: "group", "aria-label": "Changes and your actions", tabindex: 0});
-  const map = part("div", "system"), diagnosis = Diagnosis(diagnose => change({diagnose}));
+  const map = part("div", "system"), diagnosis = Diagnosis(first.who, diagnose => change({diagnose}));
   const tabs = Tabs({
     "Logs": Entries("logs", logLine, fetchLogs, moveCursor),
     "Traces": Entries("traces", waterfall, () => look("traces"), moveCursor),

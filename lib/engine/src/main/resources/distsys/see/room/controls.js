@@ -1,14 +1,29 @@
 // Where the operator decides something: the pager, the actions and the diagnosis.
 
+/** Keeps what is entered in these `fields` of a form, until the kernel has it. */
+function keepEntries(key, form, fields) {
+  let states = [];
+  const save = Attempt(`incident ${hello.alert} ${key}`, saved => {
+    states = saved;
+    if (!states[0] || states[0].isOwn || form.querySelector("fieldset:disabled")) return;
+    fields.forEach((name, at) => { form.elements[name].value = states[0].given?.[at] ?? ""; });
+  });
+  form.addEventListener("input", () => {
+    states = [save({given: fields.map(name => form.elements[name].value)}, states)];
+  });
+}
+
 /** With a `challenger`, the name is fixed, because it chooses the seed. */
 function Pager(saved, challenger, status, takeCall) {
-  const isChallenge = challenger !== undefined, name = make("input", {type: "text", maxlength: 100, autocomplete: "name", ...OURS});
+  const isChallenge = challenger !== undefined;
+  const name = make("input", {type: "text", name: "who", maxlength: 100, autocomplete: "name", ...OURS});
   const form = make("form", {}, ...isChallenge ? [] : [make("label", {}, "Your name", name)],
     make("button", {"class": "ds-primary", ...OURS}, "Take the call"));
   form.onsubmit = event => {
     event.preventDefault();
     takeCall(challenger ?? name.value);
   };
+  if (!isChallenge) keepEntries("name", form, ["who"]);
   const resume = ({who, now, isOver}) =>
     button(isOver ? `Review ${whose(who)}` : `Resume ${whose(who)}, ${clock(now)}`, () => takeCall(who), {"class": "ds-resume"});
   return part("div", "pager",
@@ -71,7 +86,7 @@ function Runbook(act, openDiagnosis) {
   };
 }
 
-function Diagnosis(submit) {
+function Diagnosis(who, submit) {
   const groups = hello.parts.map(({title, options}, index) => make("fieldset", {}, make("legend", {}, title),
     ...Object.entries(options).map(([value, sentence]) =>
       make("label", {}, make("input", {type: "radio", name: `part-${index}`, value, ...OURS}), sentence))));
@@ -83,6 +98,7 @@ function Diagnosis(submit) {
   }, {"class": "ds-primary"}), warning);
   const form = part("form", "diagnosis", ...groups, footer);
   form.onsubmit = event => event.preventDefault();
+  keepEntries(`diagnosis ${who}`, form, groups.map((_, index) => `part-${index}`));
   return {
     element: form, isTall: true,
     open({diagnosed, health, taken}) {

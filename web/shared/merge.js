@@ -1,16 +1,30 @@
-// Two open notebooks each change their own copy of progress.json, so what one saves is merged with what the other has saved meanwhile.
+// Merges two versions of progress.json: those of two tabs, of a tab and its kernel, or of a browser and an import.
 
 const isObject = value => value?.constructor === Object;
+
+const timeOf = state => String(state.at ?? '');
+const writerOf = state => String(state.by ?? timeOf(state));
+
+function isReplacedBy(state, other) {
+  const seen = isObject(other.replaces) ? other.replaces[writerOf(state)] : null;
+  return writerOf(other) === writerOf(state) ? timeOf(other) > timeOf(state) : typeof seen === 'string' && seen >= timeOf(state);
+}
+
+/** The later state, with the better result, and `all` states that no other has replaced. */
+function attemptOf(mine, theirs) {
+  const both = [mine, theirs].flatMap(one => Array.isArray(one.all) ? one.all.filter(isObject) : [one]);
+  const kept = both.filter((state, at) => !both.some(other => isReplacedBy(state, other))
+    && both.findIndex(other => writerOf(other) === writerOf(state) && timeOf(other) === timeOf(state)) === at);
+  const all = kept.sort((a, b) => (timeOf(a) < timeOf(b)) - (timeOf(a) > timeOf(b)));
+  const solved = [mine, theirs].filter(one => ['right', 'corrected'].includes(one.result)).map(one => one.result).sort()[0];
+  const solvedAt = [mine.solvedAt, theirs.solvedAt].filter(time => typeof time === 'string').sort().at(-1);
+  return { ...all[0], ...solved && { result: solved }, ...solvedAt && { solvedAt }, ...all.length > 1 && { all } };
+}
 
 /** What counts of two values at this place in the file, if it has a rule of its own (docs/progress.md); otherwise undefined. */
 function settled([top, name, field, ...keys], mine, theirs) {
   if (top === 'review' && [mine, theirs].every(isRight => typeof isRight === 'boolean')) return mine && theirs;
-  if (top === 'attempts' && name && !field && [mine, theirs].every(isObject)) {
-    const [earlier, later] = String(theirs.at ?? '') > String(mine.at ?? '') ? [mine, theirs] : [theirs, mine];
-    if (!['right', 'corrected'].includes(earlier.result)) return later;
-    const solvedAt = [earlier.solvedAt, later.solvedAt].filter(time => typeof time === 'string').sort().at(-1);
-    return { ...later, result: earlier.result, ...solvedAt && { solvedAt } };
-  }
+  if (top === 'attempts' && name && !field && [mine, theirs].every(isObject)) return attemptOf(mine, theirs);
   if (top !== 'exercises' || keys.length !== (field === 'submitted' ? 0 : 1)) return undefined;
   const both = [mine, theirs];
   if (['stages', 'submitted'].includes(field) && both.every(isObject)) {

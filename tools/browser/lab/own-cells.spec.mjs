@@ -1,0 +1,105 @@
+// A lesson runs the learner's own statements only when they ask, and gives away no open guess.
+import { expect, expectSeen, test } from '../fixtures.mjs';
+import { notebookCell, notebookOf } from '../touching.mjs';
+
+const PATH = '0-start-here/00-start-here.ipynb';
+let lesson;
+
+const cellsOf = (sources, prefix) =>
+  notebookOf(sources).cells.map((cell, at) => ({ ...cell, id: `${prefix}-${at}` }));
+const outputOf = (cell) => cell.locator('.jp-Cell-outputArea');
+const noteOf = (cell) => cell.locator('.distsys-note');
+
+async function run(cell) {
+  await cell.focus();
+  await expect(cell).toContainClass('jp-mod-active');
+  await cell.page().keyboard.press('Control+Enter');
+}
+
+async function write(cell, source) {
+  await cell.locator('.cm-content').press('ControlOrMeta+a');
+  await cell.page().keyboard.insertText(source);
+}
+
+test.beforeEach(({ lab }) => {
+  lesson = lab.read(PATH);
+  lab.write('progress.json', { version: 1 });
+});
+test.afterEach(async ({ page, lab }) => {
+  await page.close();
+  lab.write(PATH, lesson);
+  lab.write('progress.json', { version: 1 });
+});
+
+test('the learner’s statements run only when asked, but their code is used', async ({ page, lab }) => {
+  const given = cellsOf(['var t = new ArrayList<>(List.of(1, 2));', 'int twice(int n) { return n; }',
+    'int size = 3;', '"figure " + twice(size)'], 'given');
+  const added = cellsOf(['System.out.println("looping"); while (true) t.size();', 't.size()',
+    'Missing u = t;', 'List<Integer> u = t; u.size() + 40'], 'added');
+  lab.write(PATH, { ...lesson, cells: [lesson.cells[1], ...given, ...added] });
+  await lab.addToLesson(given);
+  await lab.open(PATH);
+  const [method, size, figure, loop, count, broken, corrected] =
+    [2, 3, 4, 5, 6, 7, 8].map((at) => notebookCell(page, at));
+
+  await test.step('an interrupted loop does not start again', async () => {
+    await run(loop);
+    await expect(outputOf(loop)).toContainText('looping');
+    await lab.menu('Kernel', 'Interrupt Kernel');
+    await expect(loop.locator('.jp-InputPrompt')).not.toHaveText('[*]:');
+    await run(count);
+    await expect(outputOf(count)).toContainText('2');
+  });
+
+  await test.step('a corrected copy does not need the broken cell', async () => {
+    await run(broken);
+    await expect(outputOf(broken)).toContainText('Missing');
+    await run(corrected);
+    await expect(outputOf(corrected)).toContainText('42');
+  });
+
+  await test.step('an edited method is declared without the statements beside it', async () => {
+    await write(method, 'int twice(int n) { return 2 * n; }\nwhile (true) {}');
+    await run(figure);
+    await expect(outputOf(figure)).toContainText('figure 6');
+    await expect(noteOf(figure)).toHaveText('First ran what this cell needs: twice, size.');
+  });
+
+  await test.step('an edited variable waits for a click', async () => {
+    await write(size, 'int size = 5;');
+    await run(figure);
+    await expectSeen(noteOf(figure).getByText('It needs your cell with'));
+    await noteOf(figure).getByRole('button', { name: 'Run that cell first' }).click();
+    await expect(outputOf(figure)).toContainText('figure 10');
+  });
+
+  await test.step('a method that fails leaves no way to its old version', async () => {
+    await write(method, 'int twice(int n) { return "two"; }\nwhile (true) {}');
+    await run(figure);
+    await expect(noteOf(figure)).toContainText(/This cell did not run.*String/s);
+    await expect(noteOf(figure).getByRole('button')).toHaveText(['twice', 'Run that cell again']);
+    await expect(outputOf(figure)).not.toContainText('figure');
+  });
+});
+
+test('Run All shows no answer to an open guess, and a peek is no first try', async ({ page, lab }) => {
+  const asked = lesson.cells.findIndex(({ source }) => source.startsWith('predict('));
+  const cells = [lesson.cells[1], ...lesson.cells.slice(asked, asked + 4), ...cellsOf(['6 * 7'], 'end')];
+  lab.write(PATH, { ...lesson, cells });
+  await lab.open(PATH);
+  const answer = notebookCell(page, 3), picture = outputOf(answer).locator('svg, img').first();
+  await lab.menu('Run', 'Run All Cells');
+  await expect(outputOf(notebookCell(page, 5))).toContainText('42');
+  await expect(picture).toBeAttached();
+  await expect(picture).toBeHidden();
+
+  await lab.save(PATH);
+  await lab.show(PATH);
+  await expect(answer.getByText('would give away the answer')).toBeVisible();
+  await expect(picture).toBeHidden();
+  await answer.getByRole('button', { name: 'Show it without guessing' }).click();
+  await expect(picture).toBeVisible();
+  await expect(page.locator('.guess')).toContainText('a guess no longer counts. The answer: 2.');
+  await expect(page.locator('.guess input:enabled')).toHaveCount(0);
+  await expect.poll(() => JSON.stringify(lab.read('progress.json'))).toContain('saw the answer');
+});

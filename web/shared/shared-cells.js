@@ -1,0 +1,47 @@
+// Reads and changes the cells of an open notebook. `shared` is an ISharedNotebook of @jupyter/ydoc.
+import { says, text } from './cell-text.js';
+
+const ids = new WeakMap();
+
+/** Cut, undo and paste leave two cells with one id. The newer gets another, here and when saved. */
+function idsOf(shared) {
+  const taken = new Set(shared.cells.map(cell => ids.get(cell)));
+  return shared.cells.map(cell => {
+    for (let number = 0; !ids.has(cell); number++) {
+      const id = number ? `${cell.id.slice(0, 50)}-own-${number}` : cell.id;
+      if (!taken.has(id)) taken.add(ids.set(cell, id).get(cell));
+    }
+    return ids.get(cell);
+  });
+}
+
+/** Only each cell's id, type and source, which is quick enough for every keystroke. */
+export const textsIn = shared => idsOf(shared).map((id, index) => {
+  const cell = shared.getCell(index);
+  return { id, cell_type: cell.cell_type, source: cell.getSource() };
+});
+
+/** The whole notebook of an INotebookModel. */
+export function notebookOf(model) {
+  const notebook = model.toJSON();
+  const cells = idsOf(model.sharedModel).map((id, index) => ({ ...notebook.cells[index], id }));
+  return { ...notebook, cells };
+}
+
+/** Touches only the cells that differ, so that the cursor stays where it is. */
+export function showCells(shared, cells) {
+  const wanted = new Map(cells.map(cell => [cell.id, cell]));
+  for (const [index, id] of [...idsOf(shared).entries()].reverse()) {
+    if (wanted.get(id)?.cell_type !== shared.getCell(index).cell_type) shared.deleteCell(index);
+  }
+  for (const [index, cell] of cells.entries()) {
+    const at = ids.get(shared.getCell(index)) === cell.id ? index : idsOf(shared).indexOf(cell.id);
+    if (at < 0) shared.insertCell(index, cell);
+    else if (at !== index) shared.moveCell(at, index);
+    const own = shared.getCell(index);
+    ids.set(own, cell.id); // a move makes a new object
+    if (says(own) === says(cell)) continue;
+    own.setSource(text(cell));
+    own.setOutputs?.(cell.outputs ?? []);
+  }
+}
