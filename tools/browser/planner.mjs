@@ -20,5 +20,5 @@ async function load(...modules) {
   }
 }
 
-export const [{ analyze }, { divided, parse }, { snippetsOf }, { Ledger }, { planAroundRealSystems }] = await load(
-  'needs.js', 'snippets.js', 'syntax.js', 'ledger.js', 'real-systems.js');
+export const [{ analyze }, { divided, parse }, { snippetsOf }, { Ledger }, { planAroundRealSystems }, edits] = await load(
+  'needs.js', 'snippets.js', 'syntax.js', 'ledger.js', 'real-systems.js', 'edits.js');

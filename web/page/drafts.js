@@ -37,14 +37,15 @@ export class Drafts {
     this.copy.changed();
   }
 
-  /** The versions that are set aside: each one's `id`, `source` and `isKept`, and the `owner`, the id of the lesson's cell below it. */
+  /** The versions that are set aside: each one's `id`, `source`, `isProse` and `isKept`, and the `owner`, the id of the cell below it. */
   get otherVersions() {
     return this.cells.flatMap((cell, at) => {
       const source = writtenAside(cell);
       if (source === null) return [];
       // An update renumbers the lesson's cells, so only the position tells. It may also put its own version in between.
       const owner = this.cells.slice(at + 1).find(one => writtenAside(one) === null && !one.metadata?.distsys?.offer);
-      return owner?.cell_type === cell.cell_type ? [{ id: cell.id, source, owner: owner.id, isKept: cell.id.includes(KEPT) }] : [];
+      if (owner?.cell_type !== cell.cell_type) return [];
+      return [{ id: cell.id, source, owner: owner.id, isProse: cell.cell_type === 'markdown', isKept: cell.id.includes(KEPT) }];
     });
   }
 

@@ -10,7 +10,8 @@ const textAbove = (cells, at) => {
 /**
  * `versions` are the lists of cells that the saved notebook may hold: the last one that it is known
  * to have held, and those that were sent since. Each edit has its cell's `id`, the texts that it
- * `was`, and unless it has been deleted, its `cell_type`, its `source` and the text `above` it.
+ * `was`, and unless it has been deleted, its `cell_type`, its `source`, the text `above` it, and
+ * the id `after` which it comes.
  */
 export function editsSince(versions, cells) {
   const byId = versions.map(all => new Map(all.map(cell => [cell.id, cell])));
@@ -19,7 +20,8 @@ export function editsSince(versions, cells) {
   const changed = cells.flatMap((cell, at) => {
     const { id, cell_type } = cell;
     if (byId.every(old => says(old.get(id)) === says(cell))) return [];
-    return [{ id, was: textsOf(id), cell_type, source: text(cell), above: textAbove(cells, at) }];
+    const place = { above: textAbove(cells, at), after: cells[at - 1]?.id };
+    return [{ id, was: textsOf(id), cell_type, source: text(cell), ...place }];
   });
   const deleted = [...new Set(versions.flat().map(({ id }) => id))].filter(id => !present.has(id));
   return [...deleted.map(id => ({ id, was: textsOf(id) })), ...changed];
@@ -43,6 +45,7 @@ function placeOf({ id, was, source, above }, cells) {
   const isOnlyOne = at => cells.filter(cell => text(cell) === text(cells[at])).length === 1;
   // The cells for written answers all say the same at first, so the text alone is not enough.
   const tests = [
+    at => isKnown(at) && isBelow(at) && hasId(at),
     at => isKnown(at) && isBelow(at), at => isKnown(at) && hasId(at) && !hasLandmark,
     at => was.includes(text(cells[at])) && isOnlyOne(at), at => hasId(at) && isBelow(at),
     at => hasId(at) && (!hasLandmark || isKnown(at)),
@@ -67,8 +70,9 @@ export function withEdits(saved, edits) {
     }
     const at = placeOf(edit, cells), old = cells[at];
     if (!old) {
-      const after = cells.findIndex(cell => text(cell) === above);
-      const place = above === null || after >= 0 ? after + 1 : cells.length;
+      const fitting = cells.filter(cell => text(cell) === above);
+      const landmark = fitting.find(cell => cell.id === edit.after) ?? fitting[0];
+      const place = above === null || landmark ? cells.indexOf(landmark) + 1 : cells.length;
       cells.splice(place, 0, newCell(cells, id, edit));
     } else if (says(old) !== says(edit)) {
       cells[at] = { ...newCell([], old.id, edit), metadata: old.metadata };

@@ -77,6 +77,11 @@ export class Withheld {
       element('button', { onclick: goToGuess }, 'Make your guess'),
       element('button', { onclick: peek }, 'Show it without guessing'));
     note.dataset.lmSuppressShortcuts = 'true';
+    // A click must not select the cell, which would move the button away.
+    note.addEventListener('mousedown', event => {
+      event.stopPropagation();
+      event.preventDefault();
+    });
     await widget.ready;
     if (!widget.isDisposed) widget.node.append(note);
   }

@@ -24,6 +24,10 @@ export function asText({ loose, isMarkdown, fields, ticks }, labels, points) {
   return [loose.trim() && first, ...filled, score].filter(Boolean).join('\n\n');
 }
 
+/** A cell's Markdown as the learner typed it. */
+export const asTyped = text =>
+  unescaped(text.replace(/^\*\*(.+?\.)\*\*|^\*(My score: .*)\*$/gm, '$1$2'));
+
 /** Whatever comes before the first label is loose text, so an answer of any shape stays whole. */
 export function fromText(text, labels) {
   const score = SCORE.exec(text), fields = labels.map(() => []), loose = [];

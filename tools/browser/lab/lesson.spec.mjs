@@ -124,7 +124,7 @@ test('a cell gets the cells that it needs, as they now read', async ({ page, lab
   const cells = lesson.cells.filter(({ source }, at) => at < 4 || at === guess || at === guess + 1 || source.includes('MyCount'));
   lab.write(PATH, { ...lesson, cells: [...cells, ...added] });
   lab.write('progress.json', { version: 1 });
-  await lab.addToLesson(added);
+  await lab.addToLesson(added.slice(0, 3));
   await lab.open(PATH);
   const [answer, check, last] = [6, 7, cells.length + 1].map((index) => notebookCell(page, index)), note = check.locator('.distsys-note');
   const returning = (value) => `class MyCount implements MessageCount { public int perAddition() { return ${value}; } }`;

@@ -6,17 +6,9 @@ import { promisify } from 'node:util';
 import { expect, isFull, python, root } from '../fixtures.mjs';
 import { BLANK, lessonAt, pageOf } from './changing-site.mjs';
 import {
-  ANSWER, LESSON, containing, downloaded, exerciseCode, notices, poll, records, savedProgress, savedSources, sourcesOf, storeCopy, test,
+  ANSWER, LESSON, containing, downloaded, exerciseCode, importZip, notices, poll, records, savedProgress, savedSources, sourcesOf,
+  storeCopy, test,
 } from './stored-work.mjs';
-
-/** Returns what the learner is told. */
-async function importZip(tab, bytes) {
-  await tab.evaluate(async (base64) => {
-    const file = new File([Uint8Array.from(atob(base64), (character) => character.charCodeAt(0))], 'my-work.zip');
-    await (await import('/copy/run/archive.js')).importFile(file);
-  }, bytes.toString('base64'));
-  return (await notices(tab)).at(-1);
-}
 
 /** `files` is a Python dictionary of names and contents. */
 const zipOf = (files, method = 'ZIP_DEFLATED') => execFileSync(python, ['-c', `import io, sys, zipfile

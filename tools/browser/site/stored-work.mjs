@@ -104,3 +104,12 @@ export async function downloaded(tab, start) {
     return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
   }), 'base64');
 }
+
+/** Returns what the learner is told. */
+export async function importZip(tab, bytes) {
+  await tab.evaluate(async (base64) => {
+    const file = new File([Uint8Array.from(atob(base64), (character) => character.charCodeAt(0))], 'my-work.zip');
+    await (await import('/copy/run/archive.js')).importFile(file);
+  }, bytes.toString('base64'));
+  return (await notices(tab)).at(-1);
+}

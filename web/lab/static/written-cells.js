@@ -1,6 +1,7 @@
 // A written question's form. It reads and writes the answer's cell, which stays plain Markdown.
 import { addTo, rendered, shielded, whenRendered } from './added.js';
 import { keeperOf } from './autosave.js';
+import { writtenAside } from './cell-text.js';
 import { SILENT } from './plumbing.js';
 import { WrittenForm, boxesIn } from './written.js';
 
@@ -8,6 +9,8 @@ import { WrittenForm, boxesIn } from './written.js';
 const NO_ANSWER = '*Your answer: a double click on this line opens the cell.*';
 
 const sourceOf = ({ model }) => model.sharedModel.getSource();
+const isOtherVersion = (widget) =>
+  writtenAside({ cell_type: widget.model.type, source: sourceOf(widget) }) !== null;
 const hasTag = ({ model }, wanted) =>
   model.type === 'markdown' && [model.getMetadata('tags')].flat().some(wanted);
 
@@ -34,7 +37,8 @@ async function addForm(panel, question, answer, model) {
 export function addWrittenForms(panel) {
   const { content } = panel;
   for (const [at, answer] of content.widgets.entries()) {
-    const [question, model] = [content.widgets[at - 1], content.widgets[at + 1]];
+    const question = content.widgets.slice(0, at).findLast((one) => !isOtherVersion(one));
+    const model = content.widgets[at + 1];
     const isAsked = question && hasTag(question, (tag) => /^written:/.test(tag));
     if (isAsked && hasTag(answer, (tag) => /^answer:/.test(tag)) && model
       && sourceOf(model).startsWith('<details><summary>')) {
