@@ -692,7 +692,8 @@ public final class Cluster<N extends Node<?>> {
     Optional<ScriptedWork> scriptedWork(long steps) {
         if (!scripted) return Optional.empty();
         Predicate<List<N>> haveEnded = nodes -> nodes.stream().allMatch(node -> !(node instanceof Script) || Script.hasEnded(node));
-        Cluster<N> calm = wanting(claims().until(haveEnded)).events(steps).until(Duration.ofDays(1));
+        Cluster<N> calm = wanting(claims().until(haveEnded)).events(steps).until(ScriptedWork.LONGEST)
+                .keeping(Math.max(settings.keep(), Settings.KEEP));
         return Optional.of(new ScriptedWork(calm.runQuietly(ownSeed())));
     }
 

@@ -18,21 +18,25 @@ final class MissedFaults {
     private final Map<Duration, Long> roles = new TreeMap<>();
     /** For each type of message that a fault names, whether a run with that fault has sent one. */
     private final Map<String, Boolean> types = new TreeMap<>();
+    /** When faults struck in runs that failed. */
+    private final Set<Duration> struckInFailures = new TreeSet<>();
+    /** The runs that did not fail. */
     private long runs;
 
-    /** Leaves out a run that has failed, since it ended before its time. */
-    MissedFaults add(Run<?> run) {
-        if (run.failed()) return this;
+    /** A run that has failed ended before its time, so it counts only for faults that struck. */
+    synchronized MissedFaults add(Run<?> run) {
         Set<Duration> missed = new TreeSet<>(run.missedRoles());
-        synchronized (this) {
+        if (!run.failed()) {
             runs++;
             missed.forEach(at -> roles.merge(at, 1L, Long::sum));
-            for (Fault fault : run.faults()) {
-                String type = typeOf(fault);
-                if (type == null || fault.at().toNanos() > run.end()) continue;
-                if (types.getOrDefault(type, false)) continue;
-                types.put(type, !run.countsAllSends() || run.sent(type) > 0);
-            }
+        }
+        for (Fault fault : run.faults()) {
+            if (fault.at().toNanos() > run.end()) continue;
+            if (run.failed() && !missed.contains(fault.at())) struckInFailures.add(fault.at());
+            String type = typeOf(fault);
+            if (type == null || types.getOrDefault(type, false)) continue;
+            boolean isSent = !run.countsAllSends() || run.sent(type) > 0;
+            if (isSent || !run.failed()) types.put(type, isSent);
         }
         return this;
     }
@@ -40,7 +44,7 @@ final class MissedFaults {
     /** The verdict on the first such fault; empty if there is none. */
     synchronized String doubt() {
         for (var role : roles.entrySet()) {
-            if (role.getValue() < runs) continue;
+            if (role.getValue() < runs || struckInFailures.contains(role.getKey())) continue;
             return "Cannot tell: the fault at " + Times.text(role.getKey())
                     + " never struck, because no running node had its role then.";
         }

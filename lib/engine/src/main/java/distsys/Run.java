@@ -670,6 +670,10 @@ public final class Run<N extends Node<?>> implements Shown {
         return outcome.end();
     }
 
+    boolean hasRunOutOfTime() {
+        return outcome.ending() == Outcome.Ending.TIME;
+    }
+
     private boolean hasEndedUnasked() {
         return isCutShort() && !settings.hasOwnBudget();
     }

@@ -21,6 +21,9 @@ import java.util.stream.Collectors;
  */
 record ScriptedWork(Run<?> calm) {
 
+    /** For how long scripts are followed. */
+    static final Duration LONGEST = Duration.ofDays(1);
+
     /** A search's run without faults, whose goal counts only once that work has taken effect. */
     FaultScript withoutFaults(Duration recovery) {
         return new FaultScript(calm.seed(), calm.seed(), List.of(), List.of(), List.of(),
@@ -34,6 +37,9 @@ record ScriptedWork(Run<?> calm) {
      */
     String doubt(long healed) {
         Trace trace = calm.trace().asFarAsKept();
+        // A quiet cluster has no events while its scripts pause.
+        long followed = calm.hasRunOutOfTime() && !trace.isCutOff() ? LONGEST.toNanos()
+                : trace.end();
         Map<NodeId, List<Event>> sends = trace.ofKind(Kind.SEND).stream()
                 .collect(Collectors.groupingBy(Event::node));
         for (int index = 0; index < trace.nodes().size(); index++) {
@@ -41,7 +47,7 @@ record ScriptedWork(Run<?> calm) {
             NodeId id = trace.nodes().get(index);
             List<Event> own = sends.getOrDefault(id, List.of());
             // A script that loops never ends, but it keeps sending.
-            boolean isBusy = !own.isEmpty() && own.getLast().time() > trace.end() / 2;
+            boolean isBusy = !own.isEmpty() && own.getLast().time() > followed / 2;
             if (!Script.hasEnded(script) && !isBusy) {
                 return "Cannot tell: " + id + " waits for longer than the search can follow, so"
                         + " the rest of its script was not tested; let it wait less.";

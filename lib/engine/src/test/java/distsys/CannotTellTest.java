@@ -57,6 +57,22 @@ class CannotTellTest {
         @Override protected void receive(NodeId from, Object message) {}
     }
 
+    /** Writes on some seeds, and survives neither a restart nor a late write. */
+    static final class Frail extends Node<Object> {
+        boolean writes;
+
+        @Override protected void start() {
+            if (now().isPositive()) throw new IllegalStateException("too frail");
+            writes = random().chance(0.5);
+            if (writes) broadcast(new Write(1));
+            after(ms(20), "idle");
+        }
+
+        @Override protected void receive(NodeId from, Object message) {
+            if (now().toMillis() > 30) throw new IllegalStateException("too frail");
+        }
+    }
+
     static final class Timed extends Node<String> {
         final boolean remembers;
         long millis;
@@ -160,6 +176,16 @@ class CannotTellTest {
         sometimes.orThrow().orThrow(Run::orThrow);
     }
 
+    @Test void butAFaultThatStrikesOnlyInRunsThatFailHasStruck() {
+        var byRole = cluster(1, Frail::new).crash(node -> node.writes, ms(1), ms(3));
+        var byType = cluster(2, Frail::new).fault(new Fault.Late(ms(0), null, "Write", ms(40)));
+        for (Cluster<Frail> cluster : List.of(byRole, byType)) {
+            long failures = cluster.seeds(1, 20).includingFailures().count("", Run::failed).hits();
+            assertTrue(failures > 0 && failures < 20);
+            assertRefuses("too frail", () -> cluster.seeds(1, 20).count("", Run::failed));
+        }
+    }
+
     @Test void aFaultWhoseTypeNoMessageHas() {
         var misspelt = writer().fault(new Fault.Late(ms(0), null, "Wrte", ms(1)));
         assertRefuses("no message of its type \"Wrte\"", misspelt.run()::orThrow);
@@ -236,11 +262,14 @@ class CannotTellTest {
         });
         assertRefuses("before late sent its first \"work\"", late.searchFaults("fine", _ -> true)
                 .within(FaultModel.among(2).lastingAtMost(ms(100))).steps(500)::orThrow);
+        assertRefuses("before late sent", late.keeping(1).searchFaults("fine", _ -> true)
+                .within(FaultModel.among(2).lastingAtMost(ms(100))).steps(500)::orThrow);
         assertRefuses("slow waits for longer", cluster(2, Idle::new).client("slow", c -> {
+            c.pause(ms(50));
             c.tell(c.node(0), "hello");
             c.pause(Duration.ofDays(30));
         }).searchFaults("fine", _ -> true).steps(500)::orThrow);
-        cluster(2, Idle::new).client("busy", c -> {
+        cluster(2, Idle::new).keeping(1).client("busy", c -> {
             while (true) {
                 c.tell(c.node(0), "work");
                 c.pause(ms(10));
