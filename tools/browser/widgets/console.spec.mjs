@@ -61,6 +61,20 @@ test('an action that fails says so, and a recovery that does not last is explain
   await expectSeen(card.locator('.ds-result').getByText('the errors returned'));
 });
 
+test('a refused action stays marked in the history, also in a resumed shift', async ({ page, context }) => {
+  const card = await takeTheCall(page, 80, 'Tom');
+  await press(card, 'rebuild log-3');
+  await press(card, /^Do it/);
+  await expect(card).toContainText('Failed: rebuild log-3.');
+  await act(card, 'wait');
+  const resumed = await takeTheCall(await context.newPage(), 80, 'Tom');
+  for (const history of [card, resumed].map(one => one.locator('.ds-history'))) {
+    await expect(history.getByRole('button', { name: /rebuild log-3/ })).toHaveText(/cannot write to disk sda” ✗ failed$/);
+    await expect(history.getByRole('button', { name: /wait/ })).toHaveText(/wait \d+ → \d+%$/);
+  }
+  await expectAccessible(resumed.locator('.ds-events'), { strict: true });
+});
+
 test('an action’s seconds are drawn as they pass, or at once with reduced motion', async ({ page }) => {
   await page.clock.install({ time: 0 });
   const card = await takeTheCall(page, 80, 'Motion', 'no-preference'), gauges = card.locator('.ds-gauges');

@@ -22,7 +22,7 @@ import java.util.List;
  *     gets the {@code saved} shifts for the pager, or else the {@code state}.
  * <li>{@code open}, and {@code act} or {@code diagnose} with the number of actions {@code seen},
  *     get a {@code refusal}, which is empty if it was done. They also get the {@code state}:
- *     charts, health, changes, actions, the last action's {@code failure} and any verdict.
+ *     charts, health, changes, actions, their {@code failures} (empty if done) and any verdict.
  * <li>{@code look}, for {@code logs}, {@code traces}, {@code map} or {@code saved}, gets what was
  *     {@code found}. These are separate, so that an action need not wait for them.
  * </ul>
@@ -90,7 +90,8 @@ record ConsoleProtocol(Room room) {
         Evidence evidence = room.evidence();
         Shift shift = evidence.shift();
         out.put("who", shift.name()).put("now", shift.now()).put("diagnosed", String.join(", ", shift.diagnosis()));
-        out.put("failure", evidence.actionFailure());
+        ArrayNode failures = out.putArray("failures");
+        for (int step = 0; step < shift.actions().size(); step++) failures.add(evidence.actionFailure(step));
         ArrayNode taken = out.putArray("taken"), graphs = out.putArray("graphs"), changes = out.putArray("changes");
         shift.actions().forEach(action -> taken.add(action.toString()));
         evidence.graphs().forEach(graph -> graph.describe(graphs.addObject()));

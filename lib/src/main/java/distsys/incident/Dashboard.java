@@ -56,7 +56,7 @@ final class Dashboard implements Shown {
         Shift marked = evidence.site().mode() == Site.Mode.INCIDENT ? evidence.shift() : new Shift("", List.of(), List.of());
         for (Graph graph : graphs) page.add(graph.text(), new Graph(graph.title(), graph.lines(), marked).html());
         page.add("", "</div>");
-        if (!marked.actions().isEmpty()) page.lines("taken", taken(marked));
+        if (!marked.actions().isEmpty()) page.lines("taken", taken(evidence));
         return page.fold("changes", "Recent changes", new Page().lines("list", evidence.changes()))
                 .fold("logs", "Logs", new Page().lines("found", evidence.logs("")))
                 .fold("traces", "Request traces", new Page().lines("found", evidence.traces("")));
@@ -73,10 +73,13 @@ final class Dashboard implements Shown {
                 + " s and cannot be undone. Looking costs no time.";
     }
 
-    private static List<String> taken(Shift shift) {
+    private static List<String> taken(Evidence evidence) {
+        Shift shift = evidence.shift();
         var lines = new ArrayList<String>();
         for (int step = 0; step < shift.actions().size(); step++) {
-            lines.add("Action " + (step + 1) + " at " + Timetable.clock(Timetable.after(step)) + ": " + shift.actions().get(step));
+            String failure = evidence.actionFailure(step);
+            lines.add("Action " + (step + 1) + " at " + Timetable.clock(Timetable.after(step)) + ": " + shift.actions().get(step)
+                    + (failure.isEmpty() ? "" : " (failed: " + failure + ")"));
         }
         return lines;
     }

@@ -14,14 +14,12 @@ import distsys.outage.Site;
 import distsys.outage.Tally;
 import distsys.outage.Timetable;
 import distsys.run.Settings;
-import distsys.trace.Plural;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.List;
 
 /** What really happened in a shift that has ended. */
 record Debriefing(OnCall<?> exercise, long seed, Shift shift) {
@@ -63,34 +61,19 @@ record Debriefing(OnCall<?> exercise, long seed, Shift shift) {
         String shortfall = scale.shortfall(own);
         page.heading("Mitigation: " + (shortfall.isEmpty() ? 2 : 0) + " of 2 points");
         if (!shortfall.isEmpty()) page.say(shortfall);
-        page.say("Your shift: " + cost(own)).say("Doing nothing: " + cost(scale.idle()))
-                .say("One good mitigation (" + String.join("; ", culprit.cure()) + "): " + cost(scale.cure()));
+        page.say("Your shift: " + Costs.of(own)).say("Doing nothing: " + Costs.of(scale.idle()))
+                .say("One good mitigation (" + String.join("; ", culprit.cure()) + "): " + Costs.of(scale.cure()));
         var lines = new ArrayList<String>();
         for (int step = 0; step < shift.actions().size(); step++) {
             var others = new ArrayList<>(shift.actions());
             Action action = others.set(step, Action.WAIT);
-            if (!action.equals(Action.WAIT)) lines.add((step + 1) + ". " + action + ": " + effect(own, scale.with(others)));
+            if (!action.equals(Action.WAIT)) lines.add((step + 1) + ". " + action + ": " + Costs.ofAction(step, own, scale.with(others)));
         }
         if (lines.isEmpty()) return;
         page.heading("What each action did").say("Each line compares your shift with one in which you waited instead of taking that "
-                + "action, and did everything else the same. Actions depend on each other, so the figures don't add up.");
+                + "action, and did everything else the same. An action is always charged with the records that it destroyed or corrupted. "
+                + "Actions depend on each other, so the figures don't add up.");
         lines.forEach(page::say);
-    }
-
-    private static String cost(Tally tally) {
-        return Plural.of(Mitigation.failures(tally), "failed request")
-                + (tally.damage() == 0 ? "." : ", and " + Plural.of(tally.damage(), "record") + " lost or wrong.");
-    }
-
-    private static String effect(Tally with, Tally without) {
-        List<String> parts = new ArrayList<>(List.of(change(Mitigation.failures(with) - Mitigation.failures(without), "failed request"),
-                change(with.damage() - without.damage(), "damaged record")));
-        parts.removeIf(String::isEmpty);
-        return parts.isEmpty() ? "changed nothing for users" : String.join(", and ", parts);
-    }
-
-    private static String change(int by, String thing) {
-        return by == 0 ? "" : (by > 0 ? "caused " : "prevented ") + Plural.of(Math.abs(by), thing);
     }
 
     /** Both times are in seconds of the shift. */

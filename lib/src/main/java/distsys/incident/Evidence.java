@@ -14,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /**
  * What the operator can see at the end of a shift so far.
@@ -53,16 +52,9 @@ record Evidence(Briefing briefing, Shift shift, Site<?> site) {
         return site.log();
     }
 
-    /**
-     * What a node logged if it did not carry out the latest action; otherwise empty. The comment of
-     * the package {@code distsys.outage} gives the wording.
-     */
-    String actionFailure() {
-        if (shift.actions().isEmpty()) return "";
-        long taken = 1_000L * (shift.now() - Timetable.STEP);
-        var failure = Pattern.compile(" " + Pattern.quote(shift.actions().getLast().verb()) + " (from \\S+ )?(refused|timed out)");
-        return site.records().lines().stream().filter(line -> line.millis() >= taken && failure.matcher(line.text()).find())
-                .map(line -> line.node() + " logged “" + line.text().split(" ", 2)[1] + "”").findFirst().orElse("");
+    /** Why the action at this step, counted from 0, was not carried out; empty if it was. */
+    String actionFailure(int step) {
+        return site.tally().actions().failure(step);
     }
 
     /** The lines that match, oldest first. Of too many, the first and the last are shown. */

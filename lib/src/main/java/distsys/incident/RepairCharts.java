@@ -40,7 +40,7 @@ class RepairCharts implements RepairPictures {
 
     @Override public Shown replayed(Scenario<?> scenario, Site<?> own, Site<?> test) {
         Page page = compare(new Page().title("Your outage again, with your fix"), scenario, own);
-        if (own.tally().isHealthyAt(END) && own.tally().damage() == 0) return page;
+        if (own.tally().isHealthyAt(END) && own.tally().damage().total() == 0) return page;
         page.say("Your code meets the goal, but the goal doesn't cover everything that happened in your shift. That outage would still "
                 + "need an operator.");
         return compare(page.heading("An outage that the goal covers"), scenario, test);
@@ -51,8 +51,8 @@ class RepairCharts implements RepairPictures {
         Tally after = repaired.tally();
         page.say("With no operator, " + Plural.of(before.failures(0, END), "request") + " failed by " + Timetable.clock(END)
                 + " on the old code, and " + Plural.number(after.failures(0, END)) + " on yours.");
-        if (before.damage() + after.damage() > 0) {
-            page.say("Records lost or wrong: " + before.damage() + " on the old code, and " + after.damage() + " on yours.");
+        if (before.damage().total() + after.damage().total() > 0) {
+            page.say("The old code ended with " + before.damage().text() + ", and yours with " + after.damage().text() + ".");
         }
         var lines = new TreeMap<>(Map.of("before", successRate(before), "after", successRate(after)));
         var graph = new Graph("Successful requests (%)", lines, new Shift("", List.of(), List.of()));

@@ -79,11 +79,11 @@ record Verdict(OnCall<?> exercise, long seed, Shift shift) {
         bar(page, "You", yours, most, shortfall.isEmpty() ? GREEN : RED);
         bar(page, "Our mitigation", ours, most, BLUE);
         bar(page, "Doing nothing", idle, most, GREY);
-        if (own.damage() + scale.cure().damage() > 0) {
-            page.say(Plural.of(own.damage(), "record") + " lost or wrong, against our " + scale.cure().damage() + ".");
+        if (own.damage().total() + scale.cure().damage().total() > 0) {
+            page.say(own.damage().text() + ", against our " + scale.cure().damage().total() + ".");
         }
         if (!shortfall.isEmpty()) page.say(shortfall);
-        else if (yours > ours || own.damage() > scale.cure().damage()) page.say("You restored the service.");
+        else if (yours > ours || own.damage().total() > scale.cure().damage().total()) page.say("You restored the service.");
         else page.say(yours == ours ? "You matched our mitigation." : "You beat our mitigation.");
         page.say("Points: diagnosis " + points() + " of 4, mitigation " + (shortfall.isEmpty() ? 2 : 0) + " of 2. The repair is worth 4.")
                 .say("Based on " + exercise.scenario().postmortem().title() + ".").add("", "</div>");

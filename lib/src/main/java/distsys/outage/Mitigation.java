@@ -37,10 +37,9 @@ public record Mitigation(Scenario<?> scenario, long seed, Tally idle, Tally cure
     /** Why this outcome does not count as a mitigation, in a sentence; empty if it does. */
     public String shortfall(Tally tally) {
         if (!tally.isHealthyAt(Timetable.END)) return unhealthy(tally);
-        int mostDamage = allowed(cure.damage(), idle.damage()), mostFailures = allowed(failures(cure), failures(idle));
-        if (tally.damage() > mostDamage) {
-            return "The service recovered, but with " + Plural.of(tally.damage(), "record") + " lost or wrong; the limit was " + mostDamage
-                    + ".";
+        int mostFailures = allowed(failures(cure), failures(idle));
+        if (tally.damage().total() > mostDamage()) {
+            return "The service recovered, but with " + tally.damage().text() + "; the limit was " + mostDamage() + ".";
         }
         return failures(tally) <= mostFailures ? ""
                 : "The service recovered, but " + Plural.of(failures(tally), "request") + " failed; the limit was " + mostFailures + ".";
@@ -58,7 +57,11 @@ public record Mitigation(Scenario<?> scenario, long seed, Tally idle, Tally cure
     /** This outcome's failures and damage beside their limits, in words. */
     public String measured(Tally tally) {
         return "Failed requests: " + failures(tally) + "; the limit is " + allowed(failures(cure), failures(idle))
-                + ". Records lost or wrong: " + tally.damage() + "; the limit is " + allowed(cure.damage(), idle.damage()) + ".";
+                + ". Records lost, wrong or stranded: " + tally.damage().total() + "; the limit is " + mostDamage() + ".";
+    }
+
+    private int mostDamage() {
+        return allowed(cure.damage().total(), idle.damage().total());
     }
 
     private static int allowed(int cured, int idle) {

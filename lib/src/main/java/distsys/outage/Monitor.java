@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntConsumer;
 
 /** The operator's node. It collects the services' reports, and sends them the actions. */
 public final class Monitor extends Node<Object> {
@@ -97,8 +98,11 @@ public final class Monitor extends Node<Object> {
 
     private final transient List<Action> actions;
     private final transient Records records;
+    private final transient IntConsumer beforeAction;
 
-    Monitor(List<Action> actions, Records records) {
+    /** {@code beforeAction} is given the step of each action that is about to be sent. */
+    Monitor(List<Action> actions, Records records, IntConsumer beforeAction) {
+        this.beforeAction = beforeAction;
         this.actions = actions;
         this.records = records;
     }
@@ -112,6 +116,9 @@ public final class Monitor extends Node<Object> {
 
     @Override protected void receive(NodeId from, Object message) {
         if (message instanceof Report report) records.add(report);
-        if (message instanceof Due(int step)) broadcast(actions.get(step));
+        if (message instanceof Due(int step)) {
+            beforeAction.accept(step);
+            broadcast(actions.get(step));
+        }
     }
 }

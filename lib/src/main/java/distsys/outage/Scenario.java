@@ -75,9 +75,9 @@ public interface Scenario<S extends Handover> {
         return List.of();
     }
 
-    /** How many records are lost or wrong at the end of a run, judged from the nodes' final state and not by the software. */
-    default int damage(List<Service> services) {
-        return 0;
+    /** Judged from the nodes' state and not by the software, before each action and at the end of a run. It must change nothing. */
+    default Damage damage(List<Service> services) {
+        return Damage.NONE;
     }
 
     /** What a repair must achieve, in numbers. It is shown with the source. */

@@ -62,6 +62,8 @@ public abstract class Service extends Node<Object> {
         } else if (isUp) {
             if (message instanceof Action action) obey(action);
             else handle(from, message);
+        } else if (message instanceof Action action && action.target().equals(name())) {
+            tally().actions().failed("no response from " + name());
         }
     }
 
@@ -111,6 +113,12 @@ public abstract class Service extends Node<Object> {
     protected final void note(String text) {
         if (lines.size() < MOST_LINES) lines.add(new Line(time(), name(), text));
         else suppressed++;
+    }
+
+    /** Logs a line, level first, on why this node does not carry out the latest action. The console marks that action as failed. */
+    protected final void refuse(String line) {
+        note(line);
+        tally().actions().failed(name() + " reported “" + line.split(" ", 2)[1] + "”");
     }
 
     /** Adds this node's part, which ends now, to the trace of a request. Trace only a sample of the requests. */

@@ -40,6 +40,8 @@ public final class Site<S extends Handover> {
     private final List<NodeId> ids = new ArrayList<>();
     private final Map<String, NodeId> byName = new HashMap<>();
     private final List<Supplier<? extends Node<?>>> factories = new ArrayList<>();
+    /** In the order in which they were added. Each is made once, since a reboot keeps the object. */
+    private final List<Service> services = new ArrayList<>();
     private final List<Change> changes = new ArrayList<>();
     private final Tally tally = new Tally();
     private final Monitor.Records records = new Monitor.Records();
@@ -53,7 +55,7 @@ public final class Site<S extends Handover> {
         this.mode = mode;
         this.software = software;
         settings = Settings.DEFAULT.withSeed(seed).withEvents(MOST_EVENTS).withKeep(0, false);
-        enrol(Monitor.NAME, () -> new Monitor(actions, records));
+        enrol(Monitor.NAME, () -> new Monitor(actions, records, step -> tally.actions().beginning(step, scenario.damage(services))));
         scenario.build(this);
         changes.sort(Comparator.comparingInt(Change::second));
     }
@@ -77,7 +79,10 @@ public final class Site<S extends Handover> {
     }
 
     public void add(String name, Supplier<? extends Service> factory) {
-        enrol(name, factory);
+        enrol(name, () -> {
+            services.add(factory.get());
+            return services.getLast();
+        });
     }
 
     private void enrol(String name, Supplier<? extends Node<?>> factory) {
@@ -144,7 +149,7 @@ public final class Site<S extends Handover> {
     /** The tally of a run that has not failed, with its damage. */
     public Tally audit(Outcome<Node<?>> outcome) {
         if (outcome.handled() >= MOST_EVENTS) tally.breach("The system was still sending messages after 400,000 events.");
-        tally.damaged(scenario.damage(outcome.nodes().stream().skip(1).map(Service.class::cast).toList()));
+        tally.damaged(scenario.damage(services));
         return tally;
     }
 

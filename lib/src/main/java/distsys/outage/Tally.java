@@ -9,7 +9,8 @@ public final class Tally {
     private static final int WINDOW = 20;
 
     private final int[] requests = new int[Timetable.END + 1], failures = new int[Timetable.END + 1];
-    private int damage;
+    private final ActionResults actions = new ActionResults();
+    private Damage damage = Damage.NONE;
     private String breach = "", measured = "";
 
     void count(long second, boolean succeeded) {
@@ -18,8 +19,13 @@ public final class Tally {
         if (!succeeded) failures[(int) second]++;
     }
 
-    void damaged(int records) {
-        damage = records;
+    void damaged(Damage atEnd) {
+        damage = atEnd;
+        actions.ended(atEnd);
+    }
+
+    public ActionResults actions() {
+        return actions;
     }
 
     /** Notes that a safety rule is broken. The first sentence is kept. */
@@ -33,7 +39,7 @@ public final class Tally {
     }
 
     /** See {@link Scenario#damage}. */
-    public int damage() {
+    public Damage damage() {
         return damage;
     }
 

@@ -15,8 +15,8 @@
  *     Pass only numbers, strings, lists and records.
  * <li><b>The nodes,</b> in {@code outage/cells/}, are subclasses of {@code Service}, and one of
  *     {@code Users}. They must survive whatever the code returns, and report a broken safety rule
- *     with {@code tally().breach(…)}. Log a failed action as {@code VERB refused} or
- *     {@code VERB timed out}, so that the status strip shows it.
+ *     with {@code tally().breach(…)}. Report a failed action with {@code refuse(…)}, so that the
+ *     console shows it.
  * <li><b>The scenario,</b> {@code outage/cells/Cells.java}, has the briefing, the trigger, each
  *     seed's culprit and cure, the repair's goal and the postmortem. Print only facts that you have
  *     checked in the real report. Override {@code probe} for mistakes that runs seldom expose.

@@ -14,7 +14,6 @@ import distsys.outage.Shift;
 import distsys.outage.Site;
 import distsys.outage.Tally;
 import distsys.outage.Timetable;
-import distsys.trace.Plural;
 import java.util.HashMap;
 import java.util.List;
 import java.util.function.Consumer;
@@ -107,9 +106,8 @@ public final class Marking {
         trial.illustrate(() -> RepairPictures.load().failed(scenario, site));
         String run = description + " ", shortfall = scenario.shortfall(tally);
         if (!tally.breach().isEmpty()) throw broken("safety-rule-broken", UNSAFE, run + tally.breach());
-        if (tally.damage() > 0) {
-            throw broken("data-damaged", "Data was damaged.",
-                    run + "It ended with " + Plural.of(tally.damage(), "record") + " lost or wrong.");
+        if (tally.damage().total() > 0) {
+            throw broken("data-damaged", "Data was damaged.", run + "It ended with " + tally.damage().text() + ".");
         }
         if (!shortfall.isEmpty()) throw broken("goal-missed", "The goal was missed.", run + shortfall);
         trial.illustrate(() -> RepairPictures.load().passed(scenario, site, description));

@@ -112,7 +112,7 @@ final class Metadata extends Service {
         if (!action.is("add-capacity", name())) return;
         // The administrative request waits behind the others.
         if (queue.size() * cost() > ADMIN_TIMEOUT || leaked > 0) {
-            note("ERROR admin request add-capacity timed out");
+            refuse("ERROR admin request add-capacity timed out");
         } else {
             hosts = 3;
             note("INFO now running on 3 hosts");

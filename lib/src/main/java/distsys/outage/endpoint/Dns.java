@@ -111,8 +111,8 @@ final class Dns extends Service {
         if (action.is("repoint", "")) activate(newest, "the operator");
         if (action.verb().equals("revoke")) {
             if (revoked.isEmpty()) revoked = action.target();
-            note(action.target().equals(revoked) ? "INFO credentials of " + revoked + " revoked"
-                    : "WARN credentials of " + action.target() + " not revoked: two enactors must remain");
+            if (action.target().equals(revoked)) note("INFO credentials of " + revoked + " revoked");
+            else refuse("WARN credentials of " + action.target() + " not revoked: two enactors must remain");
         }
         if (action.is("add-capacity", name())) {
             isQuotaRaised = true;

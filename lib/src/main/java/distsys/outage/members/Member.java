@@ -202,6 +202,7 @@ final class Member extends Replica {
     @Override protected void obey(Action action) {
         super.obey(action);
         if (action.verb().equals("add-member") && !hasDatabase) reboot(REBUILD);
+        if (action.is("rebuild", name()) && !hasDatabase) refuse("ERROR rebuild refused: this spare is not a member yet");
         if (!hasDatabase) return;
         if (action.is("restart", name())) shutDown(RESTART);
         if (action.is("rollback", "members")) after(ms(1 + (RESTART + 500) * rank), Timer.RESTART);
@@ -214,7 +215,7 @@ final class Member extends Replica {
         }
         if (!action.is("rebuild", name())) return;
         if (isLeader) {
-            note("ERROR rebuild refused: this member is the leader");
+            refuse("ERROR rebuild refused: this member is the leader");
         } else {
             hasDatabase = false;
             reboot(REBUILD);

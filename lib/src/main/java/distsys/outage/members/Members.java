@@ -8,6 +8,7 @@ import static distsys.outage.Scenario.key;
 import distsys.algo.oncall.MemberSoftware;
 import distsys.outage.Briefing;
 import distsys.outage.Briefing.Fold;
+import distsys.outage.Damage;
 import distsys.outage.RoutineLog;
 import distsys.outage.Scenario;
 import distsys.outage.Service;
@@ -121,8 +122,8 @@ public final class Members implements Scenario<MemberSoftware> {
                         + "had to take over before any rebuild." : "As it was the leader, the others could be rebuilt from its snapshot.");
     }
 
-    @Override public int damage(List<Service> services) {
-        return services.stream().mapToInt(service -> service instanceof Member member ? member.wrongCounters() : 0).sum();
+    @Override public Damage damage(List<Service> services) {
+        return new Damage(0, services.stream().mapToInt(service -> service instanceof Member member ? member.wrongCounters() : 0).sum(), 0);
     }
 
     @Override public String goal() {

@@ -1,6 +1,7 @@
 package distsys.outage.queue;
 
 import distsys.model.NodeId;
+import distsys.outage.Damage;
 import distsys.outage.Site;
 import distsys.outage.Users;
 import java.util.ArrayList;
@@ -32,8 +33,10 @@ final class Customers extends Users {
         if (message instanceof Result(int request, boolean isFound)) finish(request, isFound, isFound ? "ok" : "error 404");
     }
 
-    /** The confirmed orders that this log lacks, plus its entries that cannot be orders. */
-    int damageIn(List<Integer> log) {
-        return (int) (confirmed.stream().filter(order -> !log.contains(order)).count() + log.stream().filter(order -> order < 0).count());
+    /** The confirmed orders that the leader's log lacks, and its entries that cannot be orders. */
+    Damage damageIn(List<Integer> leaders, List<List<Integer>> all) {
+        List<Integer> missing = confirmed.stream().filter(order -> !leaders.contains(order)).toList();
+        int stranded = (int) missing.stream().filter(order -> all.stream().anyMatch(log -> log.contains(order))).count();
+        return new Damage(missing.size() - stranded, (int) leaders.stream().filter(order -> order < 0).count(), stranded);
     }
 }

@@ -7,6 +7,7 @@ import static distsys.outage.Briefing.Part.WEAKNESS;
 import distsys.algo.oncall.BrokerSoftware;
 import distsys.outage.Briefing;
 import distsys.outage.Briefing.Fold;
+import distsys.outage.Damage;
 import distsys.outage.Scenario;
 import distsys.outage.Service;
 import distsys.outage.Site;
@@ -90,9 +91,10 @@ public final class Orders implements Scenario<BrokerSoftware> {
     }
 
     /** The leader's log is the shop's official record. The replicas are the first services, and the customers the last. */
-    @Override public int damage(List<Service> services) {
+    @Override public Damage damage(List<Service> services) {
+        List<List<Integer>> logs = services.stream().limit(Replica.NAMES.size()).map(replica -> ((Replica) replica).entries()).toList();
         int leader = Replica.NAMES.indexOf(((Replica) services.getFirst()).leader());
-        return ((Customers) services.getLast()).damageIn(((Replica) services.get(leader)).entries());
+        return ((Customers) services.getLast()).damageIn(logs.get(leader), logs);
     }
 
     @Override public String goal() {

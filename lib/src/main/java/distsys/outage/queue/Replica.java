@@ -224,9 +224,9 @@ final class Replica extends Service {
         } else if (action.is("merge", name())) {
             send(node(leader), new Merge(List.copyOf(log)));
         } else if (action.is("rebuild", name()) && isLeader()) {
-            note("WARN rebuild refused: this replica is the leader");
+            refuse("WARN rebuild refused: this replica is the leader");
         } else if (action.is("rebuild", name()) && isDiskBroken) {
-            note("ERROR rebuild refused: cannot write to disk sda");
+            refuse("ERROR rebuild refused: cannot write to disk sda");
         } else if (action.is("rebuild", name())) {
             truncate(0);
             stop("rebuild");

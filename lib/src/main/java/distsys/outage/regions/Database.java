@@ -213,7 +213,7 @@ final class Database extends Service {
 
     private void merge(NodeId replica, List<Write> extra) {
         if (time() < lockedUntil) {
-            note("ERROR replay from " + replica.name() + " refused: tables locked");
+            refuse("ERROR replay from " + replica.name() + " refused: tables locked");
         } else {
             extra.forEach(log::add);
             note("INFO replayed " + Plural.of(extra.size(), "write") + " from " + replica.name());
@@ -232,7 +232,7 @@ final class Database extends Service {
         if (!isPrimary()) {
             if (action.is("rebuild", name())) rebuild();
         } else if (action.is("rebuild", name())) {
-            note("ERROR rebuild refused: this is the primary");
+            refuse("ERROR rebuild refused: this is the primary");
         } else if (action.verb().equals("rebuild")) {
             copyingUntil = time() + REBUILD;
             note("INFO sending a copy to " + action.target());

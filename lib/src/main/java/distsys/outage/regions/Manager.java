@@ -95,7 +95,7 @@ final class Manager extends Service {
         if (!action.verb().equals("promote")) return;
         String server = action.target();
         if (server.equals(primary) || !isReachable(server)) {
-            note("ERROR promote refused: " + server + (server.equals(primary) ? " is already the primary" : " does not respond"));
+            refuse("ERROR promote refused: " + server + (server.equals(primary) ? " is already the primary" : " does not respond"));
         } else {
             send(node(primary), new Drain());
             after(ms(PERIOD), new Drained(server));

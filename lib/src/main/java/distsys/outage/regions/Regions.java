@@ -9,6 +9,7 @@ import distsys.algo.oncall.WebsiteSoftware;
 import distsys.algo.oncall.WebsiteSoftware.Replica;
 import distsys.outage.Briefing;
 import distsys.outage.Briefing.Fold;
+import distsys.outage.Damage;
 import distsys.outage.RoutineLog;
 import distsys.outage.Scenario;
 import distsys.outage.Service;
@@ -102,11 +103,13 @@ public final class Regions implements Scenario<WebsiteSoftware> {
         return Stream.of(names).map(name -> site.node(name).index()).toList();
     }
 
-    /** A write counts as lost if users cannot read it, even if a replica still has it. */
-    @Override public int damage(List<Service> services) {
-        String name = all(services, Manager.class).getFirst().primary();
-        Database primary = all(services, Database.class).get(Database.SERVERS.indexOf(name));
-        return (int) all(services, Visitors.class).getFirst().acknowledged().stream().filter(post -> !primary.has(post)).count();
+    @Override public Damage damage(List<Service> services) {
+        List<Database> servers = all(services, Database.class);
+        Database primary = servers.get(Database.SERVERS.indexOf(all(services, Manager.class).getFirst().primary()));
+        List<Integer> missing = all(services, Visitors.class).getFirst().acknowledged().stream().filter(post -> !primary.has(post))
+                .toList();
+        int stranded = (int) missing.stream().filter(post -> servers.stream().anyMatch(server -> server.has(post))).count();
+        return new Damage(missing.size() - stranded, 0, stranded);
     }
 
     private static <T> List<T> all(List<Service> services, Class<T> type) {

@@ -10,6 +10,7 @@ import distsys.algo.oncall.SettingsSoftware.Position;
 import distsys.model.NodeId;
 import distsys.outage.Briefing;
 import distsys.outage.Briefing.Fold;
+import distsys.outage.Damage;
 import distsys.outage.RoutineLog;
 import distsys.outage.Scenario;
 import distsys.outage.Service;
@@ -119,9 +120,9 @@ public final class SettingsStore implements Scenario<SettingsSoftware> {
         return new Culprit(List.of(key(variant.trigger()), key(variant.weakness()), sustainer), trigger + effect, cure, variant.second());
     }
 
-    @Override public int damage(List<Service> services) {
+    @Override public Damage damage(List<Service> services) {
         List<Server> servers = services.stream().filter(Server.class::isInstance).map(Server.class::cast).toList();
-        return servers.getFirst().audit.lost(servers.stream().map(server -> server.log).toList());
+        return new Damage(servers.getFirst().audit.lost(servers.stream().map(server -> server.log).toList()), 0, 0);
     }
 
     @Override public String goal() {

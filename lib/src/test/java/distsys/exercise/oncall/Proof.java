@@ -55,7 +55,8 @@ final class Proof {
             Culprit culprit = scenario.culprit(scale.seed());
             String seed = "seed " + scale.seed() + " " + culprit.diagnosis() + ": ";
             Tally calm = untriggered(scenario, scale.seed()).run(Timetable.END);
-            require(calm.success(0, Timetable.END) >= 0.99 && calm.damage() == 0 && calm.breach().isEmpty(), seed + "unwell untriggered");
+            require(calm.success(0, Timetable.END) >= 0.99 && calm.damage().total() == 0 && calm.breach().isEmpty(),
+                    seed + "unwell untriggered");
             require(!scale.idle().isHealthyAt(Timetable.PAGED), seed + "healthy when the operator is paged");
             require(!scale.idle().isHealthyAt(Timetable.END), seed + "recovers without help");
             require(scale.shortfall(scale.cure()).isEmpty(), seed + "the cure fails");
@@ -91,7 +92,7 @@ final class Proof {
         for (int i = 0; i < tallies.size(); i++) cured += scales.get(i).shortfall(tallies.get(i)).isEmpty() ? 1 : 0;
         out.append(String.format(Locale.ROOT, "| %s | %d | %.0f | %.1f |%n", name, cured,
                 tallies.stream().mapToInt(Mitigation::failures).average().orElseThrow(),
-                tallies.stream().mapToInt(Tally::damage).average().orElseThrow()));
+                tallies.stream().mapToInt(tally -> tally.damage().total()).average().orElseThrow()));
         return cured;
     }
 

@@ -14,10 +14,11 @@ const whose = name => name ? `${name}’s shift` : "the unnamed shift";
 const healthAt = (state, second) => state.health[Math.floor(second / SLOT) - 1];
 
 /** The changes and actions, oldest first. Those that fall within the charts have a `pin`: a letter, or an action's number. */
-function eventsOf({changes, taken}) {
+function eventsOf({changes, taken, failures}) {
   let letter = "A".charCodeAt(0);
   return [
     ...changes.map(change => ({...change, pin: change.second < 0 ? "" : String.fromCharCode(letter++)})),
-    ...taken.map((text, i) => ({second: PAGED + i * STEP, when: clock(PAGED + i * STEP), text, pin: String(i + 1), isYours: true})),
+    ...taken.map((text, i) => ({second: PAGED + i * STEP, when: clock(PAGED + i * STEP), text, pin: String(i + 1), isYours: true,
+      failure: failures[i]})),
   ].sort((a, b) => a.second - b.second);
 }

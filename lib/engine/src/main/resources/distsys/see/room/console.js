@@ -64,7 +64,8 @@ function Console(first, status, change, leave) {
 
   async function fetchLogs() {
     const lines = await look("logs"), yours = eventsOf(state).filter(event => event.isYours)
-      .map(({second, when, text}) => ({millis: 1000 * second, stamp: when, level: "YOU", node: "", text}));
+      .map(({second, when, text, failure}) =>
+        ({millis: 1000 * second, stamp: when, level: "YOU", node: "", text: failure ? `${text} (failed)` : text}));
     return lines && [...lines, ...yours].sort((a, b) => a.millis - b.millis)
       .map(line => ({...line, words: [line.stamp, line.node, line.level, line.text].join(" ")}));
   }
@@ -76,9 +77,11 @@ function Console(first, status, change, leave) {
     pane.point?.(second);
   }
 
-  function historyRow({second, when, text, pin, isYours}) {
+  function historyRow({second, when, text, pin, isYours, failure}) {
     const row = pin ? button(part("b", isYours ? "pin ds-yours" : "pin", pin), () => moveCursor(second)) : make("div", {});
-    row.append(" ", small(when), " ", make("span", {}, text), " ", isYours ? effectOf(state, second) : "");
+    const words = failure ? [make("s", {}, text), " ", part("small", "reason", failure)] : [text];
+    const result = failure ? part("b", "worse", "✗ failed") : isYours ? effectOf(state, second) : "";
+    row.append(" ", small(when), " ", make("span", {}, ...words), " ", result);
     return row;
   }
 

@@ -63,7 +63,7 @@ async function change(question) {
   show(answer.state);
   if (answer.refusal) status.textContent = answer.refusal;
   else if (question.act) {
-    const result = latest.failure ? `✗ Failed: ${question.act}. ${latest.failure}` : `Done: ${question.act}`;
+    const failure = latest.failures.at(-1), result = failure ? `✗ Failed: ${question.act}. ${failure}` : `Done: ${question.act}`;
     status.textContent = `${result}. Success ${effectOf(latest, latest.now - STEP).textContent}. It is ${clock(latest.now)}.`;
   }
   if (latest.diagnosed) reveal();
