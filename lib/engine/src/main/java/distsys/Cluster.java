@@ -846,6 +846,10 @@ public final class Cluster<N extends Node<?>> {
     }
 
     @Override public String toString() {
-        return "a cluster of " + factories.size() + ", " + settings.words() + "; call .run(seconds(1))";
+        return words() + "; call .run(seconds(1))";
+    }
+
+    String words() {
+        return "a cluster of " + factories.size() + ", " + settings.words();
     }
 }

@@ -409,6 +409,6 @@ public final class Sweep<N extends Node<?>> {
     }
 
     @Override public String toString() {
-        return "seeds " + first + "–" + last + " of " + cluster;
+        return "seeds " + first + "–" + last + " of " + cluster.words() + "; call .orThrow(), .count(…) or .map(…)";
     }
 }

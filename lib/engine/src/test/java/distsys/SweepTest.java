@@ -7,9 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.Fixtures.Chatter;
 import distsys.model.Steps;
+import java.lang.reflect.Method;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -51,5 +54,12 @@ class SweepTest {
         cell.join();
         assertEquals(Steps.Stopped.class, thrown.get().getClass());
         assertTrue(runs.get() < 100_000, runs + " runs");
+    }
+
+    @Test @DisplayName("names only calls that it has")
+    void text() {
+        var named = Pattern.compile(" \\.(\\w+)\\(").matcher(sweep.toString()).results().map(call -> call.group(1)).toList();
+        var methods = Stream.of(Sweep.class.getMethods()).map(Method::getName).toList();
+        assertTrue(!named.isEmpty() && methods.containsAll(named), sweep.toString());
     }
 }
