@@ -525,6 +525,19 @@ class Budgets(KernelCase):
         self.assertIn("seed 1: ", output.error)
         self.assertRegex(output.value, r"(?s)^debugger: .* Code: Dividing\. data")
 
+    def test_code_that_trips_over_a_failed_run_names_that_failure_first(self) -> None:
+        output = self.cell("""
+            class Halving extends Node<Integer> {
+                List<Integer> halves = new ArrayList<>();
+                @Override protected void start() { broadcast(0); }
+                @Override protected void receive(NodeId from, Integer n) { halves.add(2 / n); }
+            }
+            cluster(2, Halving::new).run().node(0).halves.get(0)""")
+        self.assertRegex(output.error, r"^n\d at .*ArithmeticException")
+        self.assertIn("failed too: IndexOutOfBounds", "\n".join(output.trace))
+        self.assertRegex(output.value, r"(?s)^debugger: .* Code: Halving\. data")
+        self.assertNotIn("ArithmeticException", self.cell("List.of().get(0)").error)
+
     def stopped(self, code: str) -> None:
         """The stop button ends a cell on all its threads, and the kernel goes on. ./course bench kernel measures how soon."""
         # In one block, so that the stop cannot arrive while the loop is still being compiled.

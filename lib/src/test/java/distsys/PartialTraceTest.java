@@ -131,4 +131,12 @@ class PartialTraceTest {
         assertTrue(compare(CUT, WHOLE).text().contains("The runs are the same for 40 events. Later events were not kept"));
         assertTrue(CUT.text().endsWith("Its trace keeps only the first 40 events."), CUT.text());
     }
+
+    @Test @DisplayName("is not what a picture has that leaves out the last events of a whole run")
+    void abridged() {
+        Run<Talker> whole = TALKERS.run();
+        assertEquals(List.of(), whole.spaceTime().without(_ -> true).trace().ofKind(Kind.LOG));
+        assertEquals(whole.trace().ofKind(Kind.LOG), whole.spaceTime().without(e -> e.kind() != Kind.LOG).trace().ofKind(Kind.LOG));
+        assertTrue(CUT.spaceTime().without(e -> e.kind() != Kind.LOG).trace().isCutOff());
+    }
 }

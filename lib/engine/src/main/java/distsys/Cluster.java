@@ -531,7 +531,9 @@ public final class Cluster<N extends Node<?>> {
      */
     public Run<N> run() {
         Settings s = planned();
-        return simulate(s, s, _ -> { });
+        Run<N> run = simulate(s, s, _ -> { });
+        run.reportFailure();
+        return run;
     }
 
     /**

@@ -690,6 +690,11 @@ public final class Run<N extends Node<?>> implements Shown {
         throw hasFailingLine() ? ErrorViews.attach(thrown, this::debug) : thrown;
     }
 
+    /** Lets the running cell name a handler's failure if the code that reads this run then throws. */
+    void reportFailure() {
+        if (failed() && !isViolation()) ErrorViews.runFailed(failure(), hasFailingLine() ? this::debug : null);
+    }
+
     /** Whether it ended because something that must always hold did not: that is a result, no accident. */
     boolean isViolation() {
         return failed() && outcome.failure().cause() instanceof Supervision.Violated;

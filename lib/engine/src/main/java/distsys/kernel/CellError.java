@@ -14,6 +14,14 @@ final class CellError extends RuntimeException {
         this.where = List.copyOf(where);
     }
 
+    /** This error, below the failure of a run that the cell made earlier. */
+    CellError after(String failure) {
+        var lines = new java.util.ArrayList<String>();
+        ("That ended a run early. Afterwards the cell failed too: " + getMessage()).lines().forEach(lines::add);
+        lines.addAll(where);
+        return new CellError(failure, lines);
+    }
+
     /** The sentence, in red as notebooks show errors, and the lines that say where. */
     List<String> lines() {
         var lines = new java.util.ArrayList<String>();

@@ -143,7 +143,14 @@ public final class Evaluation {
             String why = error.getMessage().lines().findFirst().orElse("");
             String fate = Explain.isOfCompiler(e) ? "did not compile: " : "was not reached, since its cell ended before it: ";
             Drafts.failed(source, fate + why);
-            showView(e);
+            Supplier<? extends Shown> view = ErrorViews.of((e.getCause() instanceof EvalException cause ? cause : e).getMessage());
+            ErrorViews.FailedRun run = ErrorViews.failedRun();
+            // A run that has ended early trips up the code that reads it, whose error would hide the learner's own.
+            if (run != null && view == null && Explain.mayFollowFrom(run.sentence(), e)) {
+                error = error.after(run.sentence());
+                view = run.view();
+            }
+            showView(view);
             throw error;
         } finally {
             ErrorViews.end();
@@ -167,8 +174,7 @@ public final class Evaluation {
     }
 
     /** If a handler's failure has ended the cell, shows the debugger at that step. */
-    private static void showView(Throwable thrown) {
-        Supplier<? extends Shown> view = ErrorViews.of((thrown.getCause() instanceof EvalException cause ? cause : thrown).getMessage());
+    private static void showView(Supplier<? extends Shown> view) {
         if (view == null) return;
         try {
             Steps.beginCell();

@@ -84,6 +84,12 @@ final class Explain {
         return List.of("CompilationException", "IncompleteSourceException", "InternalError").contains(thrown.getClass().getSimpleName());
     }
 
+    /** Whether running code threw this, and it reports neither that failure of a run nor another. */
+    static boolean mayFollowFrom(String failure, Throwable thrown) {
+        return thrown.getCause() instanceof EvalException exception && !exception.getExceptionClassName().equals(NODE_FAILURE)
+                && !String.valueOf(exception.getMessage()).contains(failure);
+    }
+
     /** An error that did not come through JShell: a magic, a picture that cannot be drawn, a toString that throws. */
     static CellError other(Throwable thrown) {
         var where = new ArrayList<String>();

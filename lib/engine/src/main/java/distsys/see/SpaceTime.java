@@ -410,9 +410,11 @@ public final class SpaceTime extends Copyable<SpaceTime> implements Shown {
         return new Listing(trace, window.events(), title);
     }
 
-    /** The run that is drawn. */
+    /** The run that is drawn. It is cut off only if the run's own trace is, whatever {@link #without} has left out at its end. */
     public Trace trace() {
-        return trace;
+        if (original.isCutOff() || !trace.isCutOff()) return trace;
+        long total = trace.events().isEmpty() ? 0 : trace.events().getLast().seq() + 1;
+        return new Trace(trace.settings(), trace.nodes(), trace.events(), trace.changes(), trace.clocks(), trace.digest(), total);
     }
 
     String title() {

@@ -16,6 +16,10 @@ public final class ErrorViews {
     private static final int MOST = 256;
     /** Null while no cell runs. */
     private static Map<String, Supplier<? extends Shown>> views;
+    private static FailedRun failedRun;
+
+    /** A run in which a handler failed. The view is null if there is no line of the learner's to show. */
+    public record FailedRun(String sentence, Supplier<? extends Shown> view) {}
 
     private ErrorViews() {}
 
@@ -27,6 +31,17 @@ public final class ErrorViews {
     /** The cell has ended. */
     public static synchronized void end() {
         views = null;
+        failedRun = null;
+    }
+
+    /** Notes a run that has failed without throwing. */
+    public static synchronized void runFailed(String sentence, Supplier<? extends Shown> view) {
+        if (views != null) failedRun = new FailedRun(sentence, view);
+    }
+
+    /** The latest such run of the running cell; null if there is none. */
+    public static synchronized FailedRun failedRun() {
+        return failedRun;
     }
 
     /** Returns the exception. The view is made only if it ends the cell. */
