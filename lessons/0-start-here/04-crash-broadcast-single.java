@@ -662,7 +662,7 @@ double secondsFor(Supplier<OnDisk> node) {
     Cluster<Node<?>> all = cluster(1, node).client("c0", twentyValues);
     for (int i = 1; i < 20; i++) all = all.client("c" + i, twentyValues);
     var slowDisk = new Fault.DiskSlow(Duration.ZERO, null, 0, ms(10));
-    return all.fault(slowDisk).latency(constant(ms(1))).withoutFields().run().trace().end() / 1e9;
+    return all.fault(slowDisk).latency(constant(ms(1))).withoutFields().run().orThrow().trace().end() / 1e9;
 }
 
 // %%

@@ -223,7 +223,7 @@ Spread threeValues(Supplier<? extends Node<?>> node, Duration length) {
     var run = cluster(25, node)
             .with(1, () -> new Teller(grid, 0, 12, new Telling(seconds(3), 0, 1), new Telling(seconds(9), 6, 3)))
             .with(1, () -> new Teller(grid, 12, 25, new Telling(seconds(7), 20, 2)))
-            .latency(constant(ms(100))).partition(seconds(5), length.plusSeconds(5), west).run(length.plusSeconds(20));
+            .latency(constant(ms(100))).partition(seconds(5), length.plusSeconds(5), west).run(length.plusSeconds(20)).orThrow();
     return Spread.of(run.trace(), 25);
 }
 double timeToHeal(Spread spread, Duration healed) {
@@ -500,8 +500,8 @@ record Repair(String name, Spread healthy, Spread parted) {}
 Repair repair(String name, Supplier<? extends Node<?>> node) {
     var busy = cluster(25, node).with(1, () -> Teller.steady(grid, 0, 12, ms(400), 0, 40))
             .with(1, () -> Teller.steady(grid, 12, 25, ms(400), 1_000, 40)).latency(uniform(ms(50), ms(100))).withoutFields();
-    return new Repair(name, Spread.of(busy.run(seconds(40)).trace(), 25),
-            Spread.of(busy.partition(seconds(5), seconds(15), west).run(seconds(40)).trace(), 25));
+    return new Repair(name, Spread.of(busy.run(seconds(40)).orThrow().trace(), 25),
+            Spread.of(busy.partition(seconds(5), seconds(15), west).run(seconds(40)).orThrow().trace(), 25));
 }
 Grid repairTable(List<Repair> repairs) {
     var table = Grid.of("What does each repair cost?", "runs of 40 s, with 80 values in the first 16 s; 5 × 5 grid, 50–100 ms per hop")

@@ -130,7 +130,7 @@ Cluster<Node<?>> site(int readers, int uploaders, Supplier<ImageServer> server, 
     return visit(cluster(names.length, server).names(names), perSecond, r -> route(r, readers, uploaders));
 }
 long capacity(int readers, int uploaders, Supplier<ImageServer> server) {
-    var run = site(readers, uploaders, server, 10).run(ms(300_090));       // 3,000 requests, all finished
+    var run = site(readers, uploaders, server, 10).run(ms(300_090)).orThrow();       // 3,000 requests, all finished
     double[] busySeconds = new double[readers + uploaders];
     for (var job : run.uses()) busySeconds[job.node().index()] += (job.ends() - job.begins()) / 1e9;
     return Math.round(run.sent("Request") / Arrays.stream(busySeconds).max().orElseThrow());

@@ -612,7 +612,7 @@ abstract class Tester extends Node<Object> {
 double[] measured(Supplier<Tester> tester) {
     var test = cluster(1, Echo::new).with(1, tester).latency(constant(ms(2))).withoutFields();
     for (int s = 5; s < 100; s += 10) test = test.fault(new distsys.run.Fault.Pause(seconds(s), seconds(s + 1), 0));
-    return ((Tester) test.run(seconds(100)).node(1)).millis.stream().mapToDouble(t -> t).toArray();
+    return ((Tester) test.run(seconds(100)).orThrow().node(1)).millis.stream().mapToDouble(t -> t).toArray();
 }
 
 // %%

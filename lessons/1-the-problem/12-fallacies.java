@@ -385,7 +385,7 @@ class Mallory extends Node<Signed<Open>> {             // he can sign only with 
     }
 }
 String openings(Supplier<Door> kind) {
-    var door = (Door) cluster(1, kind).with(1, Owner::new).with(1, Mallory::new).run().node(0);
+    var door = (Door) cluster(1, kind).with(1, Owner::new).with(1, Mallory::new).run().orThrow().node(0);
     var owners = door.accepted.stream().filter(message -> message.signer().index() == 1).toList();
     long originals = owners.stream().distinct().count();
     return "opens for %d originals, %d replays, %d forgeries"

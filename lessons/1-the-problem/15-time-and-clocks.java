@@ -236,7 +236,7 @@ class Scripted extends Node<Object> {
         for (NodeId peer : peers()) if (msg instanceof Step step && step.to().equals(peer.name())) send(peer, new Message(stamp));
     }
     static SpaceTime draw(Supplier<Scripted> process) {
-        return cluster(3, process).names("A", "B", "C").latency(constant(ms(10))).run().spaceTime().withoutFields().toScale()
+        return cluster(3, process).names("A", "B", "C").latency(constant(ms(10))).run().orThrow().spaceTime().withoutFields().toScale()
                 .without(e -> !e.isMessage() && e.kind() != Kind.LOG)
                 .saying(text -> text.replaceAll("Message\\((?:stamp=)?(.*)\\)", "stamp $1"))
                 .title("Eight events and their stamps").subtitle("each label gives an event's name and stamp");
@@ -1129,6 +1129,12 @@ grade("15-lock", QueueLock.class)
             .equals(List.of("A 35", "B 58", "C 73")) : "the times in section 4";
     var stamps = Scripted.stamps(eightEvents(Lamport::new));
     assert stamps.toString().equals("[a1: 1, a2: 2, b1: 1, b2: 2, b3: 3, b4: 4, c1: 1, c2: 5]") : stamps;
+    try {
+        eightEvents(() -> new JustCount() { public long tick() { throw new IllegalStateException("my bug"); } });
+        assert false : "a clock that throws";
+    } catch (RuntimeException e) {
+        assert e.getMessage().contains("my bug") : e;
+    }
     assert searchForInversion(Lamport::new, 700) instanceof Count none && none.hits() == 0 : "an inversion";
     var tie = Stamps.totalOrder(((SpaceTime) searchForInversion(NoPlusOne::new, 700)).trace());
     assert tie.size() == 2 && tie.get(1).clock() == 1 && tie.get(0).event().time() > tie.get(1).event().time() : tie;

@@ -70,7 +70,7 @@ class Router extends Node<Object> {
 
 // %%
 Router simulate(Supplier<Router> router) {     // for a minute
-    return cluster(1, router).withoutFields().run(seconds(60)).node(0);
+    return cluster(1, router).withoutFields().run(seconds(60)).orThrow().node(0);
 }
 var meanWith = new TreeMap<Integer, Double>();
 for (int routers : List.of(10, 9, 8)) {

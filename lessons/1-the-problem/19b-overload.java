@@ -174,7 +174,7 @@ Outage site(Supplier<Web> web, Supplier<Database> database, Duration outage, Dur
             .probe("replies", seconds(1), nodes -> ((Web) nodes.getFirst()).replies)
             .probe("replies in time", seconds(1), nodes -> ((Web) nodes.getFirst()).inTime);
     if (outage.isPositive()) site = site.fault(new Fault.Clog(seconds(3), outage.plusSeconds(3), List.of(0), List.of(1)));
-    return new Outage(site.run(length.plusMillis(1)), 3 + outage.toMillis() / 1e3);
+    return new Outage(site.run(length.plusMillis(1)).orThrow(), 3 + outage.toMillis() / 1e3);
 }
 Outage outageOf(Duration outage, Supplier<Web> web, Supplier<Database> database) {
     return site(web, database, outage, outage.plusSeconds(13));    // until 10 s after the repair

@@ -308,7 +308,8 @@ var prizes = List.of("ball", "bell", "book", "cup", "hat", "lamp", "pen", "watch
 List<Pair<?>> awards(Supplier<Job<String>> raffle, int crash) {
     var splits = prizes.stream().map(prize -> new Split(prize, "1 to 20")).toList();
     var run = cluster(1, () -> new Master(false)).with(1, () -> new UserProgram(prizes.size(), 6))
-            .with(3, () -> new Worker<>(raffle.get(), splits)).fifo().crash(2 + crash % 3, seconds(2 + 2 * (crash / 3))).run(seconds(300));
+            .with(3, () -> new Worker<>(raffle.get(), splits)).fifo().crash(2 + crash % 3, seconds(2 + 2 * (crash / 3)))
+            .run(seconds(300)).orThrow();
     return UserProgram.in(run.nodes()).result().stream().flatMap(List::stream).toList();
 }
 String underCrashes(Supplier<Job<String>> raffle) {

@@ -75,7 +75,7 @@ Cluster<Node<?>> shop(Supplier<Blank> server, String... steps) {
     return shop;
 }
 Played play(Supplier<Blank> server, String... steps) {
-    var bars = shop(server, steps).run().timeline().between(ms(0), ms(10 * steps.length));
+    var bars = shop(server, steps).run().orThrow().timeline().between(ms(0), ms(10 * steps.length));
     var stored = new LinkedHashMap<String, String[]>();
     var prices = new HashMap<String, String>();
     boolean correct = true;

@@ -678,7 +678,8 @@ class NoSuspicion extends Member {
     @Override void probeFailed(NodeId who) { mark(who, Status.DEAD); }
 }
 long declaredDead(Supplier<Member> member) {
-    var run = cluster(20, member).seed(1).loss(0.1).withoutFields().run(seconds(120));
+    var run = cluster(20, member).seed(1).loss(0.1).withoutFields()
+            .run(seconds(120)).orThrow();
     return run.nodes().stream().flatMap(node -> node.dead.stream()).distinct().count();
 }
 System.out.println("Healthy nodes declared dead without suspicion: "

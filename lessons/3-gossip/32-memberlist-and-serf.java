@@ -513,7 +513,7 @@ class BusyServer extends Memberlist<Object, Void> {
 }
 double outage(Supplier<BusyServer> server) {
     var run = cluster(3, server).seed(1).withoutFields().until(seconds(120))
-            .probe("refusing", ms(100), all -> all.stream().filter(s -> !s.missing.isEmpty()).count()).run();
+            .probe("refusing", ms(100), all -> all.stream().filter(s -> !s.missing.isEmpty()).count()).run().orThrow();
     return Arrays.stream(run.series("refusing").values()).filter(refusing -> refusing > 0).count() / 10.0;
 }
 

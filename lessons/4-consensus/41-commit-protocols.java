@@ -889,7 +889,7 @@ messages(cut)
 // Helper: tornSales(protocol, starts)
 double[] tornSales(Supplier<? extends Site> protocol, double[] starts) {
     return DoubleStream.of(starts).map(at -> IntStream.range(0, 3)
-            .mapToObj(node -> sites(protocol).withoutFields().partition(ms((long) at), ms(300), node).run(ms(600)))
+            .mapToObj(node -> sites(protocol).withoutFields().partition(ms((long) at), ms(300), node).run(ms(600)).orThrow())
             .filter(run -> disagree(run.nodes())).count()).toArray();
 }
 
@@ -934,7 +934,7 @@ double inDoubtMillis(Run<Site> run) {
 }
 double[] lockedFor(Supplier<? extends Site> protocol, double[] outages) {
     return DoubleStream.of(outages).mapToLong(t -> 18 + (long) t)
-            .mapToDouble(back -> inDoubtMillis(sites(protocol).crash(0, ms(18), ms(back)).run(ms(back + 500)))).toArray();
+            .mapToDouble(back -> inDoubtMillis(sites(protocol).crash(0, ms(18), ms(back)).run(ms(back + 500)).orThrow())).toArray();
 }
 
 // %%

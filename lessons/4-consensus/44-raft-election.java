@@ -789,7 +789,8 @@ boolean deposed(Run<Server> run) {         // did a leader step down after 500 m
 int trials = 40;
 long disruptions(Supplier<Server> server) {
     return IntStream.rangeClosed(1, trials)
-            .filter(seed -> deposed(oneAway(server).seed(seed).run())).count();
+            .filter(seed -> deposed(oneAway(server).seed(seed).run().orThrow()))
+            .count();
 }
 System.out.println("Of " + trials + " runs, the leader is deposed in "
         + disruptions(() -> new Server(150, 300)) + " without pre-vote, and in "

@@ -394,7 +394,7 @@ double waitFor(Object request, Supplier<Server> server, char from, char to, char
     var cities = cluster(5, server).latency(constant(ms(0))).withoutFields().client("client", sends(900, to - 'A', request))
             .distances(oneWay.toArray(Duration[][]::new), 0, 1, 2, 3, 4, from - 'A');
     for (char city : down) cities = cities.crash(city - 'A', ms(800));
-    var call = cities.run(seconds(2)).history().operations().getLast();
+    var call = cities.run(seconds(2)).orThrow().history().operations().getLast();
     return call.isOk() ? (call.returnedAt() - call.calledAt()) / 1e6 : Double.NaN;
 }
 

@@ -512,7 +512,7 @@ class Herd extends InLine {                          // watches the holder's ent
 double[] clients = DoubleStream.of(2, 5, 10, 20).sorted().toArray();
 double[] wakeUps(Supplier<Locker> recipe) {
     return Arrays.stream(clients).map(n -> cluster((int) n, recipe)
-            .with(1, Registry::new).withoutFields().run(seconds((long) n + 2))
+            .with(1, Registry::new).withoutFields().run(seconds((long) n + 2)).orThrow()
             .sent("Gone")).toArray();
 }
 double[] herd = wakeUps(Herd::new), inLine = wakeUps(InLine::new);

@@ -679,7 +679,8 @@ predict(herd, "", "about 100", "about 200", "about 800", "they never finish")
 // %% jupyter={"source_hidden": true}
 // Helpers: hotRow(scheme, clients), the attempts that it takes until all have updated x; hotRowChart(clients, …)
 int hotRow(Supplier<Store> scheme, int clients) {
-    return attempts(twoShards(scheme).with(clients, () -> new Teller(List.of("update x").iterator())).withoutFields().run(seconds(10)));
+    return attempts(twoShards(scheme).with(clients, () -> new Teller(List.of("update x").iterator())).withoutFields()
+            .run(seconds(10)).orThrow());
 }
 Chart hotRowChart(int... clients) {
     double[] ns = IntStream.of(clients).sorted().distinct().asDoubleStream().toArray();

@@ -321,7 +321,7 @@ Observed sample(Supplier<Node<?>> store, int runs) {
     for (int seed = 1; seed <= runs; seed++) {
         var recorder = History.recorder();
         var run = regions(store, 10, EUROPE, ASIA, AMERICA).with(3, () -> new Customer(recorder, Habit.REGISTERS, SERVERS, 15))
-                .seed(seed).partition(ms(200), ms(600), ASIA, BOB).withoutFields().run(ms(1000));
+                .seed(seed).partition(ms(200), ms(600), ASIA, BOB).withoutFields().run(ms(1000)).orThrow();
         seen.verdicts().add(ModelMap.of(recorder.history()));
         seen.asked().addAll(Asked.of(run.trace()));
     }
@@ -390,7 +390,7 @@ double latency(Supplier<Node<?>> store, int d, Ask request) {
     int period = 200 * (1 + d / 40) + 10;          // four requests, spread evenly over the 40 ms between two ticks
     var run = regions(store, d, ASIA).client("Bob", c -> {
         for (int i = 0; i < 4; i++) { c.tell(c.node(ASIA), request); c.pause(ms(period)); }
-    }).withoutFields().run(ms(4 * period));
+    }).withoutFields().run(ms(4 * period)).orThrow();
     return Asked.of(run.trace()).stream().mapToDouble(a -> a.took().toNanos() / 1e6).average().orElseThrow();
 }
 Chart latencyChart(int d) {

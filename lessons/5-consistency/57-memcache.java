@@ -325,7 +325,7 @@ double queriesPerRefill(Supplier<Cache> cache, int perSecond, int queryMs) {
     int refills = 15, every = 60 + 2 * queryMs, cores = 1_000;
     var run = cluster(1, () -> new Database(ms(queryMs))).with(1, cache).with(1, () -> new Crowd(perSecond, 1))
             .with(1, () -> new Editor(every)).machine(0, Machine.cores(cores)).latency(constant(micros(200)))
-            .withoutFields().events(10_000_000).run(ms(refills * every));
+            .withoutFields().events(10_000_000).run(ms(refills * every)).orThrow();
     return ((Database) run.node(0)).queries() / (double) refills;
 }
 

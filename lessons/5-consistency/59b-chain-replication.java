@@ -68,7 +68,7 @@ History race(Supplier<ChainServer> server, int bobAsks) {
             .distance(ms(20), 1)                       // the links of n1 are slow
             .client("Ann", writes(0, 0, "x", 1))       // when (ms), to which server
             .client("Bob", reads(5, bobAsks, "x"))
-            .client("Cat", reads(20, 2, "x")).run());
+            .client("Cat", reads(20, 2, "x")).run().orThrow());
 }
 timeline(race(Relay::new, 0), Model.LINEARIZABLE)
 
