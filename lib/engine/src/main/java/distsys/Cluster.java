@@ -531,7 +531,9 @@ public final class Cluster<N extends Node<?>> {
      */
     public Run<N> run() {
         Settings s = planned();
-        return simulate(s, s, _ -> { });
+        Run<N> run = simulate(s, s, _ -> { });
+        run.reportFailure();
+        return run;
     }
 
     /**
@@ -692,7 +694,8 @@ public final class Cluster<N extends Node<?>> {
     Optional<ScriptedWork> scriptedWork(long steps) {
         if (!scripted) return Optional.empty();
         Predicate<List<N>> haveEnded = nodes -> nodes.stream().allMatch(node -> !(node instanceof Script) || Script.hasEnded(node));
-        Cluster<N> calm = wanting(claims().until(haveEnded)).events(steps).until(Duration.ofDays(1));
+        Cluster<N> calm = wanting(claims().until(haveEnded)).events(steps).until(ScriptedWork.LONGEST)
+                .keeping(Math.max(settings.keep(), Settings.KEEP));
         return Optional.of(new ScriptedWork(calm.runQuietly(ownSeed())));
     }
 
@@ -845,6 +848,10 @@ public final class Cluster<N extends Node<?>> {
     }
 
     @Override public String toString() {
-        return "a cluster of " + factories.size() + ", " + settings.words() + "; call .run(seconds(1))";
+        return words() + "; call .run(seconds(1))";
+    }
+
+    String words() {
+        return "a cluster of " + factories.size() + ", " + settings.words();
     }
 }

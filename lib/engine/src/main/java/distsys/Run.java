@@ -670,6 +670,10 @@ public final class Run<N extends Node<?>> implements Shown {
         return outcome.end();
     }
 
+    boolean hasRunOutOfTime() {
+        return outcome.ending() == Outcome.Ending.TIME;
+    }
+
     private boolean hasEndedUnasked() {
         return isCutShort() && !settings.hasOwnBudget();
     }
@@ -684,6 +688,11 @@ public final class Run<N extends Node<?>> implements Shown {
         if (!failed()) return this;
         var thrown = new NodeFailure(seed(), failure(), outcome.failure().cause());
         throw hasFailingLine() ? ErrorViews.attach(thrown, this::debug) : thrown;
+    }
+
+    /** Lets the running cell name a handler's failure if the code that reads this run then throws. */
+    void reportFailure() {
+        if (failed() && !isViolation()) ErrorViews.runFailed(failure(), hasFailingLine() ? this::debug : null);
     }
 
     /** Whether it ended because something that must always hold did not: that is a result, no accident. */
