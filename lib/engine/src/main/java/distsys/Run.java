@@ -43,6 +43,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -262,7 +263,8 @@ public final class Run<N extends Node<?>> implements Shown {
                     && trace().event(lost.event()).kind() == Kind.SEND;
             named.add(isSent ? new Fault.LoseOne(name(((Fault.LostMessage) fault).event())) : fault);
         }
-        return source.run(adjust.apply(settings.withFaults(named).withMore(faults)));
+        Function<List<Fault>, Run<N>> runOf = plan -> source.run(adjust.apply(settings.withFaults(plan)));
+        return runOf.apply(LastingCrashes.extend(named, faults, plan -> runOf.apply(plan).trace()));
     }
 
     /** The run after a reader's changes. It may take twice as many events as this one, and at least 500: retries often go on forever. */
@@ -326,8 +328,8 @@ public final class Run<N extends Node<?>> implements Shown {
     }
 
     /**
-     * The same run, but the node with this name crashes; {@code restart} is null if it stays down. Example: {@code run.crashing("n0",
-     * ms(5), null)}
+     * The same run, but the node with this name crashes; {@code restart} is null if it stays down, even where this run
+     * restarts it later. Example: {@code run.crashing("n0", ms(5), null)}
      */
     public Run<N> crashing(String node, Duration at, Duration restart) {
         return with(new Fault.Crash(at, restart, id(node).index()));

@@ -84,6 +84,21 @@ class ChangesTest {
         });
     }
 
+    @Test @DisplayName("a crash without a restart outlasts the restarts of the run, but not one that is added afterwards")
+    void lasting() {
+        onSeeds((run, send) -> {
+            String node = send.node().name();
+            Run<Teller> restarting = run.crashing(node, ms(500), ms(600)), down = restarting.crashing(node, ms(400), null);
+            for (Run<Teller> changed : List.of(down, restarting.crashingBefore(send.seq(), null),
+                    restarting.crashingAfter(send.seq(), null), restarting.crashing(node, ms(550), null))) {
+                assertEquals(List.of(), changed.trace().ofKind(Kind.RESTART));
+            }
+            for (Run<Teller> changed : List.of(down.crashing(node, ms(450), ms(451)), restarting.crashing(node, ms(700), null))) {
+                assertEquals(1, changed.trace().ofKind(Kind.RESTART).size());
+            }
+        });
+    }
+
     @Test @DisplayName("a later loss stays with its message when an earlier one renumbers the events")
     void renumbered() {
         int checked = 0;
