@@ -85,11 +85,11 @@ new MutationObserver(() => {
   button.textContent = crashes[depth()] ? 'Crash the leader' : 'Start over';
 }).observe(output, { attributeFilter: ['data-shown'] });
 
-// A run that has reached its end plays again, unless the reader has taken over.
+// A run that has reached its end plays again, unless the reader has taken over the controls or made a run of their own.
 let isWatching = mayMove;
 for (const type of ['pointerdown', 'keydown']) {
   view.addEventListener(type, ({ target }) => { isWatching &&= !target.closest('.ds-controls, .ds-code'); });
 }
 const hasEnded = () => view.player.position >= view.player.film.length && !view.querySelector('.ds-panel > *, .ds-answer.ds-open');
-setInterval(() => isWatching && hasEnded() && replay(), 500);
+setInterval(() => isWatching && depth() >= 0 && hasEnded() && replay(), 500);
 stage.addEventListener('click', () => navigator.connection?.saveData || setTimeout(startJava, 300), { capture: true, once: true });

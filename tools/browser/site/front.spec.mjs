@@ -59,4 +59,20 @@ test('three crashes need no Java and leave no leader; a restart, computed by Jav
   await seekToEnd();
   await expect(leaders).toBeVisible();
   await expectElection(/Vote.term=[4-9]/);
+
+  await test.step('an earlier crash takes back that restart', async () => {
+    await visitStep(page, /began/);
+    await node.click();
+    await press(page, `Crash ${name}`);
+    await expect(page.locator('.ds-changes')).toContainText(`then crashed ${name}`);
+    await seekToEnd();
+    await node.click();
+    await expect(page.getByRole('button', { name: `Restart ${name}` })).toBeVisible();
+  });
+
+  await test.step('after a change at the end, the run stays there and says that it is over', async () => {
+    await press(page, `Isolate ${name}`);
+    await expect(page.getByText(/The run ends here, at .* make it earlier/)).toBeVisible();
+    await expect(slider).toHaveValue(await slider.getAttribute('max'));
+  });
 });

@@ -5,6 +5,7 @@ const root = host.querySelector(".ds-view"), title = root.firstChild, status = s
 const subtitles = root.querySelectorAll(":scope > :nth-child(2):not([class]), :scope > .ds-inspect > p");
 const counts = make("div", {"class": "ds-note"});
 const summary = make("div", {role: "status"}), java = make("p", {"class": "ds-note"});
+const ending = make("div", {role: "status"});
 const undo = button("Undo", () => retreat(tried.length - 1)), reset = button("Start over", () => retreat(1));
 const buttons = make("div", {"class": "ds-bar"}, undo, reset);
 /** The run as it was, then one run for each thing that the reader did. */
@@ -27,14 +28,16 @@ function offers({node, flight}, step) {
     return flight.death >= 0 ? [] : [["Lose it", deed, [...changes, {kind: "lose", message}], null]];
   }
   const own = kind => changes.find(c => c.kind === kind && c.node === node.id && c.at < at && !(c.at + c.lasts <= at));
-  const ending = change => changes.map(c => c === change ? {...c, lasts: at - c.at} : c);
-  const adding = (kind, lasts) => [...changes, {kind, node: node.id, at, lasts}];
+  const ended = change => changes.map(c => c === change ? {...c, lasts: at - c.at} : c);
+  // A fault without an end replaces the reader's later ones of its kind.
+  const isLater = (c, kind) => c.kind === kind && c.node === node.id && c.at >= at;
+  const adding = (kind, lasts) => [...changes.filter(c => lasts || !isLater(c, kind)), {kind, node: node.id, at, lasts}];
   const offer = (verb, past, all) => [verb + " " + node.name, past + " " + node.name + when, all, at];
   const state = node.status(step.index).value, isolation = own("isolate");
   // A crash does nothing to a node that is down, so a very short one restarts it.
-  const life = state === 3 ? [offer("Restart", "restarted", own("crash") ? ending(own("crash")) : adding("crash", 1))]
+  const life = state === 3 ? [offer("Restart", "restarted", own("crash") ? ended(own("crash")) : adding("crash", 1))]
     : state === 1 ? [] : [offer("Crash", "crashed", adding("crash"))];
-  return [...life, isolation ? offer("Reconnect", "reconnected", ending(isolation)) : offer("Isolate", "isolated", adding("isolate"))];
+  return [...life, isolation ? offer("Reconnect", "reconnected", ended(isolation)) : offer("Isolate", "isolated", adding("isolate"))];
 }
 
 async function change(deed, changes, at) {
@@ -47,10 +50,21 @@ async function change(deed, changes, at) {
   const film = player.read(answer.film), was = player.film.stepAt(player.position), same = film.steps[was.index];
   const step = at !== null ? film.steps.find(s => s.time >= at) ?? film.steps.at(-1)
     : same?.time === was.time ? same : film.steps.findLast(s => s.time <= was.time) ?? film.steps[0];
-  tried.push({...answer, film, changes, at, deeds: [...tried.at(-1).deeds, deed], position: at === null ? step.at : film.positionOf(step)});
+  const isLast = at !== null && !film.steps.some(s => s.time > at);
+  const position = at === null ? step.at : isLast ? film.length : film.positionOf(step);
+  tried.push({...answer, film, changes, at, deeds: [...tried.at(-1).deeds, deed], position, isLast});
   show();
   player.stage.svg.scrollIntoView({block: "nearest"});
-  if (!matchMedia("(prefers-reduced-motion: reduce)").matches) player.play(true);
+  // From the end, Play would start again at the beginning.
+  if (position < film.length && !matchMedia("(prefers-reduced-motion: reduce)").matches) player.play(true);
+}
+
+/** A changed run that stands still could be taken for one that ignores the change. */
+function tellEnding() {
+  const {film, position, timeInWords} = root.player;
+  const advice = tried.at(-1).isLast ? " To see what your change leads to, undo it and make it earlier." : "";
+  const words = tried.length > 1 && position >= film.length ? `The run ends here, at ${timeInWords(film.timeAt(position))}.${advice}` : "";
+  if (ending.textContent !== words) ending.replaceChildren(...words ? [make("p", {}, words)] : []);
 }
 
 function retreat(count) {
@@ -122,7 +136,8 @@ function offerChanges() {
   buttons.hidden = true;
   const inspect = root.querySelector(".ds-inspect");
   inspect.append(counts);
-  inspect.before(make("div", {"class": "ds-changes"}, summary, buttons, java, status));
+  inspect.before(make("div", {"class": "ds-changes"}, summary, ending, buttons, java, status));
+  root.addEventListener("ds-seek", tellEnding);
   root.player.refresh();
   host.dataset.shown = 0;
 }
