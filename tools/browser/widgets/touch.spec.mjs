@@ -164,3 +164,15 @@ test('Code shows the lines of a changed run, and follows Undo', async ({ page })
   await press(card, 'Undo');
   await expect(card.getByText('Printed (2)')).toBeVisible();
 });
+
+test('a player that is laid out while hidden has its time labels in place', async ({ page }) => {
+  await show(page, 'simple');
+  await expect(page.locator('.ds-tick').nth(2)).toBeVisible();
+  const lastLabelAt = await page.locator('.ds-trace').evaluate((card) => {
+    card.hidden = true;
+    card.querySelector('.ds-inspect').dispatchEvent(new Event('toggle'));
+    card.hidden = false;
+    return card.querySelector('.ds-tick:last-of-type').offsetLeft;
+  });
+  expect(lastLabelAt).toBeGreaterThan(300);
+});

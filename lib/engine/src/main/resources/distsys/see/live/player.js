@@ -117,12 +117,17 @@ function Player({name, seek, next, pace, play, inspect, colours = {}}) {
   /** Moments and their names are left out where they would cover more important ones. */
   function arrange() {
     width = rail.clientWidth;
+    // A hidden rail has no width. If it is back before the next frame, the observer sees no change.
+    if (!width) {
+      sizes.unobserve(rail);
+      sizes.observe(rail);
+    }
     const taken = [], named = [], pen = document.createElement("canvas").getContext("2d");
     pen.font = "600 12px " + getComputedStyle(rail).fontFamily;
     labels.replaceChildren(...(track.ticks ?? []).map(([share, label]) => {
       const half = pen.measureText(label).width / 2;
-      const left = Math.min(share * width - half, width - 2 * half);
-      return make("span", {"class": "ds-tick", style: `left:${left}px`}, label);
+      const left = `min(${100 * share}% - ${half}px, 100% - ${2 * half}px)`;
+      return make("span", {"class": "ds-tick", style: `left:${left}`}, label);
     }));
     moments.replaceChildren(...track.moments.flatMap(([share, position, words, tone, icon]) => {
       const x = share * width, half = pen.measureText(words).width / 2;
@@ -183,10 +188,11 @@ function Player({name, seek, next, pace, play, inspect, colours = {}}) {
     event.preventDefault();
     event.stopPropagation();
   });
-  new ResizeObserver(() => requestAnimationFrame(() => {
+  const sizes = new ResizeObserver(() => requestAnimationFrame(() => {
     if (rail.clientWidth !== width) arrange();
     stayLightBesideOldCards(element);
-  })).observe(rail);
+  }));
+  sizes.observe(rail);
 
   if (inspect) {
     const opener = button("Inspect", () => { inspect.open = !inspect.open; },
