@@ -23,6 +23,9 @@ export const stageAt = check => stageIn(blocksBefore(check, [])[0]?.textContent)
 /** Guesses, their answers and written questions stay in the lesson. */
 function copyOf(block, cells) {
   const cell = cells.find(one => one.place === block);
+  // A copy of a picture would not play, so it gets a place to which the screen moves it.
+  const picture = block.matches('.cell:has(> .setup):has(> .outputs .tex2jax_ignore)') && cell?.outputs;
+  if (picture) return element('div', { className: 'ex-picture', picture });
   if (cell) {
     return element('details', {}, element('summary', {}, 'A cell of the lesson'), element('pre', { className: 'code' }, cell.source),
       element('a', { href: `#${block.id}` }, 'Go to this cell and its result'));

@@ -1,4 +1,4 @@
-// An exercise on one screen, which covers the lesson's page and borrows the cell's editor.
+// An exercise on one screen, which covers the lesson's page and borrows the cell's editor and the statement's pictures.
 import * as state from './editor/codemirror-state.js';
 import * as view from './editor/codemirror-view.js';
 import { element } from './element.js';
@@ -24,7 +24,8 @@ const light = lighter(state, view);
 
 export class PageScreen extends Screen {
   excerpt = part('div', 'excerpt');
-  placeholder = element('div', {});
+  /** By each element that the screen has borrowed from the lesson, what keeps its place. */
+  placeholders = new Map();
   versionButton = button('See your earlier code', () => goToVersion(versionAbove(this.cell.place)), 'quiet');
 
   /** `exercise` is one of `links.all`: see exercise-links.js. */
@@ -63,10 +64,8 @@ export class PageScreen extends Screen {
     document.title = `${this.title} – ${lessonTitle(LESSON)}`;
     this.covered = [...document.querySelectorAll('body > :is(header, nav), main > *')];
     for (const one of this.covered) one.inert = true;
-    // The lesson keeps its length, so the reader returns to the same place.
-    this.placeholder.style.height = `${editor.element.offsetHeight}px`;
-    editor.element.replaceWith(this.placeholder);
-    this.excerpt.after(editor.element);
+    this.excerpt.after(this.borrow(editor.element));
+    for (const place of this.fullText.querySelectorAll('.ex-picture')) place.append(this.borrow(place.picture));
     document.querySelector('main').append(this.element);
     document.documentElement.toggleAttribute('data-exercise-open', true);
     this.listeners = new AbortController();
@@ -83,14 +82,22 @@ export class PageScreen extends Screen {
     runner.runAhead([this.exercise.check]);
   }
 
+  /** The lesson keeps its length, so the reader returns to the same place. */
+  borrow(original) {
+    const placeholder = element('div', { style: `height: ${original.offsetHeight}px` });
+    this.placeholders.set(original, placeholder);
+    original.replaceWith(placeholder);
+    return original;
+  }
+
   close() {
     if (!this.isOpen) return;
-    const { editor } = this.cell, { focus, title } = this.before;
+    const { focus, title } = this.before;
     if (this.isBusy) this.cell.stop();
     this.listeners.abort();
     working(LESSON.name, null);
     this.cell.onChange = null;
-    this.placeholder.replaceWith(editor.element);
+    for (const [original, placeholder] of this.placeholders) placeholder.replaceWith(original);
     super.close();
     document.documentElement.toggleAttribute('data-exercise-open', false);
     for (const one of this.covered) one.inert = false;

@@ -31,7 +31,9 @@ const lesson = {
 };
 const cells = notebook.cells.filter(cell => cell.cell_type === 'code' && !cell.metadata.tags?.some(tag => NEVER_RUN.includes(tag)))
   .map(cell => new Cell(cell, placeOf(cell.id), lesson));
-const shown = cells.filter(cell => cell.outputs), cellOf = part => shown.find(cell => cell.place.contains(part));
+const shown = cells.filter(cell => cell.outputs);
+/** An exercise's screen may have borrowed its outputs. */
+const cellOf = part => shown.find(cell => cell.place.contains(part) || cell.outputs.contains(part));
 lesson.runner = new Runner(PATH, cells, cell => {
   for (const output of cell.outputs?.querySelectorAll('distsys-live') ?? []) join(output).catch(() => {});
 });

@@ -36,6 +36,13 @@ function scriptedGrader(next) {
 
 test.beforeEach(({ server }) => server.shortenPage(FIRST_PAGE));
 
+test('the screen borrows the picture that its task is about', async ({ page }) => {
+  await page.goto(`${FIRST_PAGE}#exercise-00-first-cell`);
+  await expectSeen(page.locator('.ex-task').getByText('Count the arrows', { exact: true }));
+  await leaveExercise(page);
+  await expect(page.locator('article').getByText('Count the arrows', { exact: true })).toBeVisible();
+});
+
 test('the screen loads on request, shows its task without Java, and follows the browser’s history', async ({ page, server }) => {
   const screen = page.locator('.ex-screen'), opener = page.locator('#exercise-00-lossless a');
   const { stages } = JSON.parse(original('run/stages.json'))['00-lossless'];
