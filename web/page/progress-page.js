@@ -52,15 +52,24 @@ async function showResults() {
   if (!content.isEqualNode(results.firstChild)) results.replaceChildren(content);  // a link must keep the focus
 }
 
+/** Null if there is none. As in the review (`planned` in schedule.js), a guess in a lesson counts until the review asks it again. */
+function lastAnswer({ id, lesson, key, wrong }, all) {
+  const known = memory(part(part(all, 'review'), id));
+  if (known) return { id, due: known.due, isMissed: known.step === 0 };
+  const guess = key && part(part(part(all, 'lessons'), lesson), 'guesses')[key];
+  return guess ? { id, isMissed: wrong.includes(guess) } : null;
+}
+
 async function showOutlook() {
-  const all = await progress(), ids = new Set((await allItems()).map(item => item.id));
-  const known = [...ids].map(id => ({ id, ...memory(part(part(all, 'review'), id)) })).filter(one => one.due);
-  const [next] = known.map(one => one.due).sort(), misses = known.filter(one => one.step === 0);
-  const corrected = misses.filter(({ id }) => resultOf(id, all) === 'corrected').length, missed = misses.length - corrected;
+  const all = await progress(), items = new Map((await allItems()).map(item => [item.id, item]));
+  const known = [...items.values()].map(item => lastAnswer(item, all)).filter(Boolean);
+  const [next] = known.map(one => one.due).filter(Boolean).sort(), misses = known.filter(one => one.isMissed);
+  const corrected = misses.filter(({ id }) => resultOf(id, all) === 'corrected').length;
   const date = next > today() && new Date(`${next}T00:00`).toLocaleDateString('en', { weekday: 'long', month: 'long', day: 'numeric' });
   outlook.textContent = !known.length ? '' : `You have answered ${counted(known.length, 'question')} so far, `
-    + (corrected ? `solved ${corrected} after a miss, ` : '')
-    + `and missed ${missed || 'none'} when you were last asked.${date ? ` The next one comes back on ${date}.` : ''}`;
+    + `and missed ${misses.length || 'none'} when you were last asked.`
+    + (corrected ? ` You then solved ${corrected} at a later try.` : '')
+    + (date ? ` The next one comes back on ${date}.` : '');
 }
 
 async function showReview() {

@@ -54,6 +54,7 @@ test('on a phone, a missed problem survives two tabs and an import, and returns 
   const [chooser] = await Promise.all([later.waitForEvent('filechooser'), press(later, 'Import my work')]);
   await chooser.setFiles({ name: 'my-work.zip', mimeType: 'application/zip', buffer });
   await expect(later.locator('.pr-title')).toContainText('you missed it last time');
+  await expect(later.locator('.outlook')).toContainText('missed 1 when you were last asked. You then solved 1');
   await later.goto(server.url);
   await later.getByRole('link', { name: /^Review: \d/ }).click();
   await expectSeen(later.getByText('you missed it last time'));
@@ -100,6 +101,10 @@ test('the page of progress lists results, and asks a lesson’s questions', asyn
   await expectSeen(page.getByText('Question 3 of'));
   await expect(page.locator('.outlook')).toContainText('answered 2 questions so far, and missed 1');
   await expectAccessible(page);
+  const { lesson, key, wrong } = JSON.parse(original('run/review/items.json')).find((item) => item.wrong?.length);
+  await page.evaluate(async (lessons) => (await import('/copy/run/record.js')).record({ lessons }),
+    { [lesson]: { guesses: { [key]: wrong[0] } } });
+  await expect(page.locator('.outlook'), 'a wrong guess is a miss').toContainText('answered 3 questions so far, and missed 2');
 });
 
 test('a unit’s summary prints by itself', async ({ page }) => {
