@@ -29,7 +29,7 @@ nearby.timeline().bar("Ann", ms(0), annDone, "waits").bar("Ann", annDone, shown,
         .subtitle("Ann is next to the server, Bob is overseas, and Cem’s first request is lost")
 
 // %% [markdown]
-// The developer only ever saw Ann's row. The code assumes that messages take no time and always arrive, although no line says so. There
+// The developer only ever saw Ann's case. The code assumes that messages take no time and always arrive, although no line says so. There
 // are eight such assumptions. We will see each one fail, and you will write a client that survives them all.
 //
 // | | |

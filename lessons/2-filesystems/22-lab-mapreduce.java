@@ -387,7 +387,7 @@ grade("22-master", MyMaster.class)
 //
 // Running a task again can do harm if the first execution has left something behind. A large file is not written in one step, and
 // our workers append their result in two halves. Suppose that w1 almost grinds to a halt between the two, so that the retry goes to w2.
-// Both are now writing `out-0`, and the bottom lane shows what a reader of that file would see.
+// Both are now writing `out-0`, and the last lane shows what a reader of that file would see.
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the workers' lanes, and one for the file out-0
@@ -498,7 +498,7 @@ withOutputFile(backedUp).mark(e -> e.type().equals("Rename") && e.message().text
         .title("With a backup task, the job takes " + end(backedUp).toSeconds() + " s instead of " + end(heldUp).toSeconds() + " s")
 
 // %% [markdown]
-// w2 overtakes w1, and the job ends while w1 is still working. Compare the bottom lane with that in section 3: this time `out-0` goes from
+// w2 overtakes w1, and the job ends while w1 is still working. Compare the last lane with that in section 3: this time `out-0` goes from
 // no file to the complete one in a single step.
 //
 // The one-minute rule is our own. Google's master instead backs up the tasks that are still running near the end of the job, when most

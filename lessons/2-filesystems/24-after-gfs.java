@@ -20,7 +20,7 @@ lesson("24-after-gfs", "0.1")
 tasks(oneMaster).title("With small files, each task spends two thirds of its time waiting")
 
 // %% [markdown]
-// Each row is a task. It reads a file (green), and then waits (amber) for the master to say where the next one is. No machine has failed,
+// Each lane is a task. It reads a file (green), and then waits (amber) for the master to say where the next one is. No machine has failed,
 // and the network is mostly idle.
 //
 // Google outgrew its own designs in much the same way. We will remove two obstacles between a changed page and the search results: first
@@ -331,7 +331,7 @@ ruleSwitch(1, () -> crawl(TeaCounter::new, v1, v2).run(ms(180)))
         .show(run -> counting(run, v2))
 
 // %% [markdown]
-// The upper row shows the stored page, and the lower one the count. Without the rule, Ann deletes two teas and the count goes *up*. With
+// One lane shows the stored page, and the other the count. Without the rule, Ann deletes two teas and the count goes *up*. With
 // it, the delta is 1 − 3 = −2. The edit takes one message, and would take no more if we had a billion other pages.
 
 // %% [markdown]

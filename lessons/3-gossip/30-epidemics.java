@@ -73,7 +73,7 @@ Run<Gossiping> badDay(Supplier<Gossiping> node) {
 showWhoHears(badDay(Mailing::new), badDay(Gossiping::new))
 
 // %% [markdown]
-// Look at the rings on the left. Direct mail is fast, but each node gets only one chance, so a third of them never hear the news. The
+// Look at the rings under *Direct mail*. It is fast, but each node gets only one chance, so a third of them never hear the news. The
 // sender could collect acknowledgements and retry, but it would do all the work alone, and the news would stop if it crashed.
 //
 // With gossip, every running node hears the news within half a minute, although the code does nothing about failures. No single message
@@ -185,7 +185,7 @@ ruleSwitch(1, () -> twoWrites()).show(run -> showWrites(run))
     .check("all end with tea", run -> finalValues(run).equals(List.of("tea")))
 
 // %% [markdown]
-// Each row shows one node's value over time. Without the rule, old values spread just as well as new ones, and here the initial *none*
+// Each lane shows one node's value over time. Without the rule, old values spread just as well as new ones, and here the initial *none*
 // wipes out both of Ann's writes. With it, a node can only move on to a newer version, so *tea* takes over. This is lesson 15's *last
 // writer wins*, with versions in place of clock times.
 //
@@ -738,7 +738,7 @@ few.timeline("state").title("The rumour has reached "
         + " of " + few.nodes().size() + " sites")
 
 // %% [markdown]
-// Each row is a site. Once none is infective, the epidemic is over, and a site that is still susceptible will never hear the update.
+// Each lane is a site. Once none is infective, the epidemic is over, and a site that is still susceptible will never hear the update.
 // *Try it:* other seeds, and k = 2. Without rule 2, every site hears the update, but the calls never end.
 //
 // Three numbers describe a rumour. The **residue** s is the fraction of sites that never hear it. The **traffic** m is the number of

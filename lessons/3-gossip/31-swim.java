@@ -186,7 +186,7 @@ int deadEntries(Run<? extends Pinger> run) {
 firstVerdict(brokenLink(Pinger::new))
 
 // %% [markdown]
-// n0 declares n2 dead, while just below, n2 is busy exchanging pings with n1. This is what lesson 14 called a false alarm, or *false
+// n0 declares n2 dead, while in the next lane, n2 is busy exchanging pings with n1. This is what lesson 14 called a false alarm, or *false
 // positive*. Pinging again would not help, because every ping would take the same broken link.
 //
 // But n1 can reach both, so n0 could ask n1 to try, as in our opening picture. If no ack has come after 200 ms, the prober sends a

@@ -36,7 +36,7 @@ var cut = split(Server::new);
 lists(cut)
 
 // %% [markdown]
-// Each row shows how many members that server considers alive. While the cable is out, each half declares the other dead, as it must.
+// Each lane shows how many members that server considers alive. While the cable is out, each half declares the other dead, as it must.
 // But from 70 s on, no message is lost, and Ann still has two databases instead of one.
 //
 // We will follow her cluster through three troubles: this partition, an overloaded server, and a change that does not reach every server.
@@ -169,7 +169,7 @@ var plain = Options.MEMBERLIST                     // all three off; explained b
 accusations(overloaded(plain)).title("n0 is slow: plain SWIM")    // runs and draws it
 
 // %% [markdown]
-// Each row is now an *accused* server. It turns amber when any other suspects it, and red when any considers it dead, even if only n0
+// Each lane is now an *accused* server. It turns amber when any other suspects it, and red when any considers it dead, even if only n0
 // does. Only n0 is slow, yet the *healthy* servers are accused. Their acks reach n0 too late, so it suspects them. Their refutations come
 // too late as well, so it declares them dead. For a database, acting on such a death can mean copying a server's data for nothing.
 //

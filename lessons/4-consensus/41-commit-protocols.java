@@ -262,7 +262,7 @@ var cutOff = sale(AskAgain::new).partition(ms(17), ms(177), BANK_B).run(ms(300))
 drawSale(cutOff).mark(sends("bankB", "Question"), "still in doubt, so it asks")
 
 // %% [markdown]
-// The shop gives up at 60 ms. Follow Bob's bank along the bottom lane: it misses the decision, and its first question is lost, but its
+// The shop gives up at 60 ms. Follow Bob's bank along the last lane: it misses the decision, and its first question is lost, but its
 // second is answered. Ann will have to order again, but both accounts are unlocked and the money adds up.
 //
 // What if a bank never receives `Prepare`? It has promised nothing, and no node can commit without its vote. So it may abort whenever it

@@ -24,7 +24,7 @@ usual.timeline().states("{role}, term {currentTerm}").tone("down", "FOLLOWER")
         .mark(e -> e.type().equals("RequestVote") && e.time() > ms(500).toNanos(), "n2 times out, and asks for votes")
 
 // %% [markdown]
-// Each row is a server with a copy of the database. One of them, the **leader** (lesson 59's primary), decides the order of all writes. It
+// Each lane is a server with a copy of the database. One of them, the **leader** (lesson 59's primary), decides the order of all writes. It
 // keeps telling the others, its **followers** (the backups), that it is alive. When it crashes, those messages stop.
 //
 // A follower that has heard from no leader for 150 to 300 ms becomes a *candidate*: it votes for itself, and asks the others for their

@@ -109,7 +109,7 @@ distsys.see.Shown compareProtocols(boolean n0Crashes, int others, int from, int 
     var waiting = outcomes.stream().filter(d -> down > 0 && d.at().toMillis() >= until).map(Decided::protocol).toList();
     return lanes.tone("fault", down + " of").tone("wait", "undecided").tone("good", "committed", "chosen").tone("down", "aborted")
             .title(waiting.equals(List.of("2PC")) ? "Only two-phase commit waits for the restart" : "When does each protocol decide?")
-            .subtitle("five nodes each; a row changes as soon as any of its nodes knows the decision").between(ms(0), end);
+            .subtitle("five nodes each; a lane changes as soon as any of its nodes knows the decision").between(ms(0), end);
 }
 
 // %%

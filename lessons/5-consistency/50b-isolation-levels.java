@@ -546,7 +546,7 @@ stepByStep("The room is booked twice", "each searches for bookings, and then ins
 //
 // ## 7 · What does your database provide?
 //
-// Here are all our levels together. From left to right they mostly get stronger, but compare repeatable read with snapshot isolation. The
+// Here are all our levels together. From first to last they mostly get stronger, but compare repeatable read with snapshot isolation. The
 // first stops the two operators, and the second does not. On the other hand, if Bob repeats his search after Ann's commit, only a snapshot
 // keeps her booking from suddenly appearing. So neither level implies the other.
 //

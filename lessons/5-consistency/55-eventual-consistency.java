@@ -383,10 +383,10 @@ knob("an apology costs (dollars)", List.of(100, 500, 2_000, 10_000, 100_000),
         apology -> costChart(emptySeat, apology)).at(500)
 
 // %% [markdown]
-// On the left the airline pays for empty seats, and on the right for apologies. The cheapest limit is 80. The desks then sell about 90
-// tickets, and now and then more than 100. (That is less than 80 + 15, because the second round of reports comes at about 80 sales, so
-// their news is often fresh when they stop.) The best policy accepts *some* apologies. Move the slider: how many it accepts depends on
-// their price, which only the business can name.
+// With a low limit the airline pays for empty seats, and with a high one for apologies. The cheapest limit is 80. The desks then sell
+// about 90 tickets, and now and then more than 100. (That is less than 80 + 15, because the second round of reports comes at about 80
+// sales, so their news is often fresh when they stop.) The best policy accepts *some* apologies. Move the slider: how many it accepts
+// depends on their price, which only the business can name.
 //
 // ## 5 · When an apology is too expensive
 //

@@ -225,7 +225,7 @@ commitWaits(repaired)
 // behind the true time, so Bob's payment must get more than 18. It gets 23, and his report finds the card.
 //
 // The same argument works for any two transactions, if one begins after the other has ended. Call Ann's timestamp s₁ and Bob's s₂, and read
-// the left column as one chain of inequalities:
+// the steps as one chain of inequalities:
 //
 // | step | in the picture | because |
 // |---|---|---|

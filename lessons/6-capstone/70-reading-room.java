@@ -45,7 +45,7 @@ knob("message delay (ms)", List.of(5, 50, 200, 400),
         delay -> electionPicture(delay)).at(200)
 
 // %% [markdown]
-// Each row is a server, and the numbers count the elections, which Raft calls *terms*. With a delay of 200 ms, a request and the vote that
+// Each lane is a server, and the numbers count the elections, which Raft calls *terms*. With a delay of 200 ms, a request and the vote that
 // answers it take 400 ms, by which time the candidate has given up and started again. *Try it:* at 5 ms, there is a leader just after the
 // first timeout. A longer timeout would also rescue this run, but a still slower network would defeat that one too.
 //
