@@ -24,6 +24,11 @@ async function runShared({ cells, steps, worker, packs }) {
 }
 
 new ResizeObserver(() => tell({ height: document.body.offsetHeight + 2 })).observe(document.body);
-addEventListener('message', ({ source, data }) => source === parent && runShared(data)
-  .catch(problem => show(document.body, 'error', { text: `The link’s changes could not be repeated (${problem.message}).` }))
-  .then(() => tell({ isDone: true })));
+// The page sends the run once, and the name of its theme whenever that changes.
+addEventListener('message', ({ source, data }) => {
+  if (source !== parent) return;
+  if (typeof data === 'string') document.documentElement.style.colorScheme = data;
+  else runShared(data)
+    .catch(problem => show(document.body, 'error', { text: `The link’s changes could not be repeated (${problem.message}).` }))
+    .then(() => tell({ isDone: true }));
+});

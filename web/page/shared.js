@@ -13,7 +13,7 @@ const download = async path => {
 /** Nothing can be loaded, and so nothing can be sent by loading it. A worker made from a blob inherits this policy. */
 const POLICY = "default-src 'none'; script-src 'unsafe-inline' 'unsafe-eval' blob:; style-src 'unsafe-inline'; img-src data: blob:; "
   + "font-src data:; form-action 'none'";
-const STYLE = ':root { color-scheme: light } body { margin: 0; display: flow-root; background: white }'
+const STYLE = 'body { margin: 0; display: flow-root }'
   + 'body { font: 1rem/1.5 system-ui, sans-serif } .shown { overflow-x: auto }'
   + '.printed { margin: .5rem; font: .8125rem/1.55 monospace; white-space: pre-wrap }'
   + '[data-repair], [data-challenge] { display: none !important }';  // these buttons of an incident's verdict need the lesson's page
@@ -26,6 +26,9 @@ const packs = new Map();
 let run = null, frame = null, attempt = 0;
 
 const addPack = async name => packs.set(name, new Uint8Array(await (await download(`packs/${name}`)).arrayBuffer()));
+
+const tellTheme = () => frame?.contentWindow.postMessage(document.documentElement.dataset.theme, '*');
+new MutationObserver(tellTheme).observe(document.documentElement, { attributeFilter: ['data-theme'] });
 
 function stop(why) {
   attempt++;
@@ -51,7 +54,10 @@ async function start() {
     frame = element('iframe', { sandbox: 'allow-scripts', title: 'The result of the shared code', className: 'shown' });
     frame.srcdoc = `<!doctype html><html lang="en"><meta http-equiv="Content-Security-Policy" content="${POLICY}"><title>Result</title>`
       + `<style>${STYLE}${run.cells.at(-1).startsWith('grade(') ? REPORT : ''}</style><body><script>${script}</script>`;
-    frame.addEventListener('load', ({ target }) => target.contentWindow.postMessage({ ...run, worker, packs }, '*'), { once: true });
+    frame.addEventListener('load', ({ target }) => {
+      tellTheme();
+      target.contentWindow.postMessage({ ...run, worker, packs }, '*');
+    }, { once: true });
     result.append(frame);
   } catch {
     if (mine === attempt) stop(UNREACHABLE);

@@ -38,6 +38,17 @@ test('a link’s code and outputs cannot reach saved work, the page or the serve
   errors.push(...errors.splice(0).filter((error) => error !== 'undefined'));
 });
 
+test('a shared run follows the theme, and survives "Skip to the text"', async ({ page }) => {
+  await page.goto(linkTo({ cells: ['<p style="color: light-dark(black, white)">A picture</p>'] }));
+  const link = page.url(), picture = (await runLink(page)).getByText('A picture');
+  await expect(picture).toHaveCSS('color', 'rgb(0, 0, 0)');
+  await page.locator('button.theme').click();
+  await expect(picture).toHaveCSS('color', 'rgb(255, 255, 255)');
+  await page.getByText('Skip to the text').press('Enter');
+  await expect(page.locator('main')).toBeFocused();
+  await expect(page).toHaveURL(link);
+});
+
 test('a damaged link gets one sentence', async ({ page }) => {
   await page.goto(linkTo({ cells: ['1 + 1'] }).slice(0, -20));
   await expect(page.getByText('This run is damaged or incomplete.')).toBeVisible();

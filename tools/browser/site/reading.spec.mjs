@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, expectAccessible, expectSeen, isFull, root } from '../fixtures.mjs';
 import { pageOf, test } from './changing-site.mjs';
-import { FIRST_PAGE, expectKernel } from './lesson-page.mjs';
+import { FIRST_PAGE, cellOf, expectKernel } from './lesson-page.mjs';
 
 const RAFT_PAGE = 'notebooks/4-consensus/45b-raft-as-a-service.html';
 const SAMPLE = isFull ? /\/(00|40|45b)-/ : /\/00-/;
@@ -21,6 +21,8 @@ test('the front page leads to the first lesson, that to the second, and the side
   await expect(page.locator('nav [aria-current=page]')).toHaveText('RPC and threads');
   await page.locator('.lessons a', { hasText: 'Raft election' }).press('Enter');
   await expect(page).toHaveURL(/\/44-/);
+  await page.locator('header a.all').press('Enter');
+  await expectSeen(page.locator('h2#route'));
 });
 
 test('search finds a term, and leads to the lesson that teaches it', async ({ page }) => {
@@ -38,6 +40,10 @@ test('the first result is the reference, or the lesson that defines the term', a
     ['45b', /45b-raft/], ['13-once', /13-rpc/]]) {
     await page.locator('pagefind-modal input').fill(words);
     await expect(page.locator('pagefind-modal a[href]').first(), words).toHaveAttribute('href', address);
+  }
+  for (const [words, count] of [['xyzzyq', 'No'], ['heartbe', '\\d+'], ['raft xyzzyq', 'No'], ['retrying', '\\d+']]) {
+    await page.locator('pagefind-modal input').fill(words);
+    await expect(page.locator('pagefind-summary')).toHaveText(new RegExp(`^${count} results for ${words}$`));
   }
 });
 
@@ -72,6 +78,19 @@ test.describe('on a phone', () => {
     await expect(vectors.locator('.e.f'), 'c2 is in the future').toHaveCount(1);
     await expect(vectors.locator('.m.p'), 'the message from a1 is in the past').toHaveCount(1);
     await expectSeen(vectors.getByText('causal past'));
+  });
+
+  test('comments in code are on the screen, in a listing and in its editor', async ({ page, server }) => {
+    server.shortenPage(FIRST_PAGE);
+    await page.goto(FIRST_PAGE);
+    await expectKernel(page, 'off');
+    const cell = cellOf(page, 'record Add'), comments = cell.locator('.code :is(.c, .c1)');
+    const rightEdge = () => comments.evaluateAll((all) => Math.max(...all.map((one) => one.getBoundingClientRect().right)));
+    await expect(comments).not.toHaveCount(0);
+    expect(await rightEdge()).toBeLessThanOrEqual(320);
+    await cell.locator('.code').click();
+    await expect(cell.locator('.cm-content .c').first()).toBeVisible();
+    expect(await rightEdge()).toBeLessThanOrEqual(320);
   });
 
   test('the contents open and lead to a section, which is then marked', async ({ page }) => {

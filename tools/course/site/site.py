@@ -26,8 +26,9 @@ HOME = STATE / "site"
 PYTHON = HOME / "bin" / "python"
 REQUIREMENTS = LOCKS / "site.txt"
 TEMPLATES = TOOLS / "templates" / "site"
-ASSETS = (*TEMPLATES.glob("site.*"), *(TEMPLATES / name for name in ("offline.js", "pictures.js", "sections.js", "exercise-page.css")),
-          *(WEB / "shared").glob("*.css"), TEMPLATES / "incident.css", PICTURES / "room/room.css", *LOOK)
+ASSETS = (*TEMPLATES.glob("site.*"), *(TEMPLATES / name for name in ("offline.js", "pictures.js", "search.js", "sections.js")),
+          *(WEB / "shared").glob("*.css"), TEMPLATES / "exercise-page.css",
+          TEMPLATES / "incident.css", PICTURES / "room/room.css", *LOOK)
 WRITTEN = ".course-site"  # in the site: the files that the last run wrote, one per line
 
 STEP = Step("site", "installing JupyterLite and Pagefind (once, for the site)", lambda: digest(str(COURSE), REQUIREMENTS), PYTHON.exists,

@@ -22,6 +22,16 @@ document.querySelector(".theme").onclick = () => {
   }
 };
 
+// Following the link would replace the address's fragment, which may hold a shared run or a level's moves.
+document.querySelector(".skip").onclick = (event) => {
+  event.preventDefault();
+  const main = document.querySelector("main");
+  main.tabIndex = -1;
+  main.addEventListener("blur", () => main.removeAttribute("tabindex"), {once: true});  // or every click would focus it
+  main.focus({preventScroll: true});
+  main.scrollIntoView();
+};
+
 /** Pagefind's Component UI, https://pagefind.app/docs/. It is larger than the front page, so it is loaded when it is wanted. */
 let searching = null;
 const load = (tag, properties) => new Promise((onload, onerror) =>
@@ -31,7 +41,8 @@ document.querySelector(".search").onclick = async () => {
     // The script finds its folder only if it is not a module, and if the component is already in the page.
     const modal = document.querySelector("pagefind-modal") ?? document.body.appendChild(document.createElement("pagefind-modal"));
     await (searching ??= Promise.all([load("script", {src: asset("../pagefind/pagefind-component-ui.js")}),
-      load("link", {rel: "stylesheet", href: asset("../pagefind/pagefind-component-ui.css")})]));
+      load("link", {rel: "stylesheet", href: asset("../pagefind/pagefind-component-ui.css")})])
+      .then(() => import("./search.js")).then(({rejectUnknownWords}) => rejectUnknownWords()));
     modal.open();
   } catch {
     searching = null;
