@@ -8,6 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One written question with its rubric and everyone's answer. The page is a plain file, so it can
@@ -15,7 +17,10 @@ import java.util.TreeSet;
  */
 final class MarkingPage {
 
-    private static final String SCRIPT = Pages.resource("marking.js");
+    /** Joined into one module, because the page is a single file. */
+    private static final String SCRIPT =
+            Stream.of("/distsys/see/draft.js", "typed-marks.js", "marking.js").map(Pages::resource)
+                    .collect(Collectors.joining()).replaceAll("(?m)^import [^;]*;", "");
     private static final String STYLE =
             "<style>" + Tokens.light(Pages.resource("marking.css")) + "</style>";
 
@@ -65,8 +70,8 @@ final class MarkingPage {
             page.append("<div class='card'><h2>No answer was found</h2>")
                     .append(Pages.line("sub", String.join("; ", others))).append("</div>");
         }
-        return page.append("</div></main><script>").append(SCRIPT).append("</script>")
-                .append(Pages.END).toString();
+        return page.append("</div></main><script type='module'>").append(SCRIPT)
+                .append("</script>").append(Pages.END).toString();
     }
 
     /** With its numbered list first, which is what a marker looks at most. */
