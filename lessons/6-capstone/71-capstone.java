@@ -314,7 +314,7 @@ record Tester(Supplier<Store> store, Trouble... kinds) {
                 .seed(seed).faults(plan).until(seconds(3));
     }
     boolean fails(int seed, List<Fault> plan) {
-        User user = (User) setUp(seed, plan).run().node(1);
+        User user = (User) setUp(seed, plan).run().orThrow().node(1);
         return !user.readsAreFresh() || user.history.size() < user.requests;
     }
     IntStream failingSeeds(int runs) {

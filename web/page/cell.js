@@ -148,7 +148,8 @@ export class Cell {
     hear();
     this.shownFor = signature;
     if (cell) {
-      hear('error', { text: `This cell needs a cell ${cell.place ? 'above it' : 'in the notebook'}, which failed or was stopped:\n${error}` });
+      const where = cell.place ? 'above it' : 'in the notebook';
+      hear('error', { text: `This cell needs a cell ${where}, which failed or was stopped:\n${error}` });
       const again = button('Run that cell again', () => {
         this.runner.failures.forget(cell);
         this.run();

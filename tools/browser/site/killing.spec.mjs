@@ -23,6 +23,7 @@ async function open(browser, address) {
   const tab = await browser.newPage();
   tab.on('dialog', (dialog) => dialog.accept().catch(() => {}));
   await tab.goto(address, { timeout: 0 });
+  await tab.mouse.move(1, 1); // the site then starts all its pictures
   for (const field of FIELDS) await tab.waitForSelector(field, { timeout: 0 });
   await tab.waitForFunction(() => !document.querySelector('#jupyterlab-splash'), { timeout: 0 });
   // Only the draft can then bring the text back.

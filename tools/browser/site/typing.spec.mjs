@@ -39,7 +39,8 @@ const cardText = (tab) => tab.locator(CARD)
   .evaluate((card) => card.textContent + card.querySelector('textarea').value);
 
 async function ready(tab) {
-  tab.on('dialog', (dialog) => dialog.accept());
+  await tab.mouse.move(1, 1); // on the site, positions are estimates until the reader moves
+  await tab.locator('.ds-problem', { hasText: 'A proposed change' }).scrollIntoViewIfNeeded();
   for (const field of ['summary', 'argument']) await expect(await FIELDS[field](tab)).toBeAttached();
   return tab;
 }
@@ -100,7 +101,8 @@ async function carry(from, to) {
 }
 
 let given;
-test.beforeEach(({ labServer, server }) => {
+test.beforeEach(({ context, labServer, server }) => {
+  context.on('dialog', (dialog) => dialog.accept());
   given = readFileSync(join(labServer.desk, WRAP_UP));
   writeFileSync(join(labServer.desk, 'progress.json'), '{"version": 1}');
   server.setConstant('run/keeper.js', 'RETRY_DELAY', 500);
@@ -130,7 +132,7 @@ for (const seed of SEEDS) {
         async reload(place, tab) {
           await place.start();
           await tab.reload();
-          await ready(tab.removeAllListeners('dialog'));
+          await ready(tab);
         },
         'open another tab': (place) => place.tabs.length < 2 && openIn(place),
         'stop the server': (place) => place.stop(),
@@ -172,7 +174,8 @@ test('a desk says “saved” only when that is true', async ({ context, labServ
 });
 
 test('a card keeps each version’s text, and shows another tab’s', async ({ openTab }) => {
-  const [first, second] = [await openTab(pageOf(WRAP_UP)), await openTab(pageOf(WRAP_UP))];
+  const first = await openTab(pageOf(WRAP_UP)).then(ready);
+  const second = await openTab(pageOf(WRAP_UP)).then(ready);
   const card = first.locator(CARD), words = card.locator('textarea');
   await append(second, 'argument', 'my argument');
   await expect(words).toHaveValue('my argument');

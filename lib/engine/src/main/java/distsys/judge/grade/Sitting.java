@@ -98,9 +98,19 @@ final class Sitting {
     private Judgement judge(Method property, PropertyTurns turns) {
         var trials = new Trials<>(exercise, property, subject, scope, shared, prints, only).taking(turns);
         var judgement = new Judgement(property, resultOf(property, trials), trials);
-        boolean isHeldUp = judgement.result() instanceof NoAnswer(LearnersFault fault) && Unwritten.is(fault);
-        return isHeldUp && !scope.isOfStage() && only == null && Stages.finishesEarly(exercise, property.getName())
+        if (!isHeldUp(judgement) || scope.isOfStage() || only != null) return judgement;
+        return Stages.finishingEarly(exercise, property.getName()).filter(this::isWritten).isPresent()
                 ? despiteUnwritten(judgement) : judgement;
+    }
+
+    private static boolean isHeldUp(Judgement judgement) {
+        return judgement.result() instanceof NoAnswer(LearnersFault fault) && Unwritten.is(fault);
+    }
+
+    /** A stage's own unwritten method must not pass its properties by doing nothing. */
+    private boolean isWritten(Stage stage) {
+        Scope quick = exercise.visible().ofStage(stage.seeds());
+        return of(exercise, subject, quick, prints, stage, new HashMap<>()).stream().noneMatch(Sitting::isHeldUp);
     }
 
     /** Its pass if the unwritten methods do nothing; otherwise what the learner must do next is still to write them. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reads the {@linkplain Stage stages} that exercises declare. */
@@ -33,10 +34,10 @@ final class Stages {
         return Stream.concat(Stream.of(stage.checks()), Stream.of(stage.finishes()));
     }
 
-    /** Whether a stage before the last finishes this property. */
-    static boolean finishesEarly(Exercise exercise, String property) {
+    /** The first stage that finishes this property, unless that is the last. */
+    static Optional<Stage> finishingEarly(Exercise exercise, String property) {
         List<Stage> stages = of(exercise);
-        return stages.subList(0, stages.size() - 1).stream().flatMap(Stages::finishedBy).anyMatch(property::equals);
+        return stages.subList(0, stages.size() - 1).stream().filter(stage -> finishedBy(stage).anyMatch(property::equals)).findFirst();
     }
 
     /** The classes with the exercise's properties, and then those with its stages' own checks. */
