@@ -21,6 +21,20 @@ function problemOf({context, question, options, right, answer}) {
   return {html: context ? make("p", {}, context).outerHTML : "", parts: [part]};
 }
 
+/** An argument takes long to write, so its words are kept for as long as this version of it is due. */
+function reviewForm({id, turn}, problem, counted, skip) {
+  if (problem.parts[0].form !== "argument") return problemForm(problem, counted, [skip]);
+  let replaced = [];
+  const changed = ({words}) => { replaced = [save({words}, replaced)]; };
+  const form = problemForm(problem, counted, [skip], {changed});
+  const save = Attempt(`review ${id} ${turn}`, ([latest]) => {
+    if (!latest || latest.isOwn) return;
+    replaced = [latest];
+    form.querySelector("textarea").value = latest.words ?? "";
+  });
+  return form;
+}
+
 function summaryOf(results, skipped) {
   const missed = results.filter(isRight => !isRight).length;
   if (!results.length) return "You skipped them all, so they stay on your list.";
@@ -54,7 +68,7 @@ function reviewCard(first, {linkTo = item => item.title, more} = {}) {
       if (!problem) onward();
     };
     turnTo(card, `Question ${at + 1} of ${items.length}`, ["from ", linkTo(item), item.missed ? "; you missed it last time" : ""],
-      problem ? problemForm(problem, counted, [skip]) : recallForm(item, counted, skip));
+      problem ? reviewForm(item, problem, counted, skip) : recallForm(item, counted, skip));
   }
 
   if (first.length) ask(first, 0, []);
