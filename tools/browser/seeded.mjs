@@ -1,4 +1,4 @@
-/** Returns `pick(list)`, whose choices depend only on the seed. It is Park and Miller's generator. */
+/** Returns `pick(list)`, whose choices depend only on the seed. Park and Miller's generator. */
 export function picker(seed) {
   let state = seed * 7919 + 1;
   return (list) => {

@@ -10,6 +10,8 @@ export class Cell {
   editor = null;
   isRunning = false;
   shownFor = '';
+  /** The cell whose failure has kept this one from running, if any. */
+  obstacle = null;
   /** The cell that grades the class that this one declares. In a lab, it is that of the current part. */
   check = null;
   /** Told when the source changes, while an exercise's screen has the editor. */
@@ -146,14 +148,14 @@ export class Cell {
     const { cell, error } = await this.runner.run(this, { say, hear, isStopped: () => this.isStopped });
     if (cell && this.isStopped) return null;
     hear();
-    this.shownFor = signature;
+    Object.assign(this, { shownFor: signature, obstacle: cell });
     if (cell) {
       const where = cell.place ? 'above it' : 'in the notebook';
       hear('error', { text: `This cell needs a cell ${where}, which failed or was stopped:\n${error}` });
       const again = button('Run that cell again', () => {
         this.runner.failures.forget(cell);
         this.run();
-      });
+      }, 'quiet again');
       const link = cell.place ? element('a', { href: `#${cell.place.id}` }, 'Go to that cell') : '';
       this.outputs.append(element('p', { className: 'controls' }, link, again));
       cell.editor?.mark(error);

@@ -129,7 +129,16 @@ export class PageScreen extends Screen {
     return { result: await this.ask(action, { stage: stage.id, source: cell.source }) };
   }
 
-  cellMessages() { return [...this.cell.outputs.children].filter(one => !one.querySelector('script')).map(one => one.cloneNode(true)); }
+  cellMessages() {
+    const copies = [...this.cell.outputs.children].filter(one => !one.querySelector('script')).map(one => one.cloneNode(true));
+    for (const copy of copies) {
+      copy.querySelector('.again')?.addEventListener('click', () => {
+        this.cell.runner.failures.forget(this.cell.obstacle);
+        this.check();
+      });
+    }
+    return copies;
+  }
 
   /** A link leads to another cell, which is the one that failed. */
   showError(error) { super.showError(this.messages.querySelector('a') ? '' : error); }

@@ -11,7 +11,7 @@ const textAbove = (cells, at) => {
  * `versions` are the lists of cells that the saved notebook may hold: the last one that it is known
  * to have held, and those that were sent since. Each edit has its cell's `id`, the texts that it
  * `was`, and unless it has been deleted, its `cell_type`, its `source`, the text `above` it, and
- * the id `after` which it comes.
+ * the id `after` which it comes. If cells have moved, a first edit has only their new `order`.
  */
 export function editsSince(versions, cells) {
   const byId = versions.map(all => new Map(all.map(cell => [cell.id, cell])));
@@ -24,7 +24,10 @@ export function editsSince(versions, cells) {
     return [{ id, was: textsOf(id), cell_type, source: text(cell), ...place }];
   });
   const deleted = [...new Set(versions.flat().map(({ id }) => id))].filter(id => !present.has(id));
-  return [...deleted.map(id => ({ id, was: textsOf(id) })), ...changed];
+  const hasMoved = byId.some(old => [...old.keys()].filter(id => present.has(id)).join()
+    !== [...present].filter(id => old.has(id)).join());
+  const moves = hasMoved ? [{ order: cells.map(({ id }) => ({ id, was: textsOf(id) })) }] : [];
+  return [...moves, ...deleted.map(id => ({ id, was: textsOf(id) })), ...changed];
 }
 
 function newCell(cells, id, { cell_type, source }) {
@@ -47,11 +50,18 @@ function placeOf({ id, was, source, above }, cells) {
   const tests = [
     at => isKnown(at) && isBelow(at) && hasId(at),
     at => isKnown(at) && isBelow(at), at => isKnown(at) && hasId(at) && !hasLandmark,
-    at => was.includes(text(cells[at])) && isOnlyOne(at), at => hasId(at) && isBelow(at),
+    at => hasId(at) && isBelow(at), at => was.includes(text(cells[at])) && isOnlyOne(at),
     at => hasId(at) && (!hasLandmark || isKnown(at)),
   ];
   const places = [...cells.keys()];
   return tests.map(test => places.find(test)).find(at => at !== undefined) ?? -1;
+}
+
+/** The cells that `order` names swap places among themselves, and all others stay. */
+function reordered(cells, order) {
+  const rankOf = cell => order.findIndex(({ id, was }) => id === cell.id && was.includes(text(cell)));
+  const moving = cells.filter(cell => rankOf(cell) >= 0).sort((a, b) => rankOf(a) - rankOf(b));
+  return cells.map(cell => rankOf(cell) >= 0 ? moving.shift() : cell);
 }
 
 /**
@@ -59,9 +69,9 @@ function placeOf({ id, was, source, above }, cells) {
  * goes above the edited one, with a note. Deleting loses against editing.
  */
 export function withEdits(saved, edits) {
-  const cells = [...saved];
+  const cells = reordered(saved, edits[0]?.order ?? []);
   let both = 0;
-  for (const edit of edits) {
+  for (const edit of edits.filter(({ order }) => !order)) {
     const { id, was, source, above } = edit;
     if (source === undefined) {
       const at = cells.findIndex(cell => cell.id === id && was.includes(text(cell)));

@@ -15,6 +15,7 @@ export class Keeper extends EventTarget {
   #listeners = new AbortController();
   #draft;
   #document;
+  #recoverAgain = () => this.recover();
 
   /**
    * The `document` has these methods:
@@ -28,7 +29,6 @@ export class Keeper extends EventTarget {
     this.#draft = new Draft(name);
     this.#document = document;
     const { signal } = this.#listeners;
-    addEventListener('focus', () => this.recover(), { signal });
     addEventListener('visibilitychange', () => this.isUnsaved && this.#saveUnasked(), { signal });
     addEventListener('beforeunload', event => {
       if (this.isUnsaved && this.problem) event.preventDefault();
@@ -43,8 +43,12 @@ export class Keeper extends EventTarget {
     this.#update();
   }
 
-  /** Promises that the document has the drafts of all closed tabs. */
+  /**
+   * Promises that the document has the drafts of all closed tabs. Call it once the document has
+   * loaded. From then on, it is repeated whenever the learner comes back to this tab.
+   */
   recover() {
+    addEventListener('focus', this.#recoverAgain, { signal: this.#listeners.signal });
     return this.#draft.adopt(unsaved => {
       if (this.#listeners.signal.aborted) return false;
       this.#document.recover(unsaved);

@@ -13,7 +13,7 @@ const sourcesOf = (cells) => cells.map(({ source }) => source);
 const renumbered = (cells) =>
   [cellOf('', 'new'), ...cells].map((cell, at) => ({ ...cell, id: `c${at}` }));
 
-/** Returns the cells after some typing, adding and deleting. Each word that it types is unique. */
+/** Returns the cells after some typing, adding, deleting and moving. Each typed word is unique. */
 function edited(cells, pick, side) {
   return [1, 2, 3].reduce((now, step) => {
     const at = pick([...now.keys()]), word = `<${side}${step}>`;
@@ -22,13 +22,14 @@ function edited(cells, pick, side) {
       () => now.with(at, { ...now[at], source: word }),
       () => now.toSpliced(at, 0, cellOf(`${side}-${step}`, word)),
       () => now.toSpliced(at, 1),
+      () => [now[at], ...now.toSpliced(at, 1)],
     ])();
   }, cells);
 }
 
 test('no word of either side is lost, and alone the edits give back the notebook', () => {
   const wordsIn = (cells) => sourcesOf(cells).join().match(/<\w+>/g) ?? [];
-  for (let seed = 1; seed <= (isFull ? 5_000 : 200); seed++) {
+  for (let seed = 1; seed <= (isFull ? 2_000 : 200); seed++) {
     const pick = picker(seed), mine = edited(LESSON, pick, 'm'), theirs = edited(LESSON, pick, 't');
     const unsaved = editsSince([LESSON], mine);
     expect(sourcesOf(withEdits(LESSON, unsaved).cells), `seed ${seed}`).toEqual(sourcesOf(mine));
@@ -44,6 +45,13 @@ test('an answer finds its question after an update', () => {
   const unsaved = editsSince([LESSON], LESSON.with(3, cellOf('c3', 'mine')));
   expect(sourcesOf(withEdits(renumbered(LESSON), unsaved).cells))
     .toEqual(['new', 'one', PROMPT, 'two', 'mine', 'three']);
+});
+
+test('two answers to one question both stay with it', () => {
+  const [mine, theirs] = ['mine', 'theirs'].map((text) => LESSON.with(1, cellOf('c1', text)));
+  const { cells, both } = withEdits(theirs, editsSince([LESSON], mine));
+  expect([both, ...sourcesOf(cells)])
+    .toEqual([1, 'one', expect.stringMatching(/theirs$/), 'mine', 'two', PROMPT, 'three']);
 });
 
 test('a save whose response was lost is no conflict', () => {

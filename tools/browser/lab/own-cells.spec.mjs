@@ -31,11 +31,11 @@ test.afterEach(async ({ page, lab }) => {
   lab.write('progress.json', { version: 1 });
 });
 
-test('the learner’s statements run only when asked, but their code is used', async ({ page, lab }) => {
-  const given = cellsOf(['var t = new ArrayList<>(List.of(1, 2));', 'int twice(int n) { return n; }',
-    'int size = 3;', '"figure " + twice(size)'], 'given');
+test('own statements run only when asked, but own code is used', async ({ page, lab }) => {
+  const given = cellsOf(['var t = new ArrayList<>(List.of(1, 2));',
+    'int twice(int n) { return n; }', 'int size = 3;', '"figure " + twice(size)'], 'given');
   const added = cellsOf(['System.out.println("looping"); while (true) t.size();', 't.size()',
-    'Missing u = t;', 'List<Integer> u = t; u.size() + 40'], 'added');
+    'Missing u = t;', 'List<Integer> u = t; u.size() + 40', '"own " + twice(size)'], 'added');
   lab.write(PATH, { ...lesson, cells: [lesson.cells[1], ...given, ...added] });
   await lab.addToLesson(given);
   await lab.open(PATH);
@@ -73,6 +73,15 @@ test('the learner’s statements run only when asked, but their code is used', a
     await expect(outputOf(figure)).toContainText('figure 10');
   });
 
+  await test.step('the learner’s cell goes on with an old value, but with new code', async () => {
+    await write(size, 'int size = 6;');
+    await write(method, 'int twice(int n) { return 10 * n + size; }');
+    await run(notebookCell(page, 9));
+    await expect(outputOf(notebookCell(page, 9))).toContainText('own 55');
+    await expect(noteOf(notebookCell(page, 9))).toContainText('may use old values');
+    await run(size);
+  });
+
   await test.step('a method that fails leaves no way to its old version', async () => {
     await write(method, 'int twice(int n) { return "two"; }\nwhile (true) {}');
     await run(figure);
@@ -82,9 +91,10 @@ test('the learner’s statements run only when asked, but their code is used', a
   });
 });
 
-test('Run All shows no answer to an open guess, and a peek is no first try', async ({ page, lab }) => {
+test('Run All gives away no open guess, and a peek is no first try', async ({ page, lab }) => {
   const asked = lesson.cells.findIndex(({ source }) => source.startsWith('predict('));
-  const cells = [lesson.cells[1], ...lesson.cells.slice(asked, asked + 4), ...cellsOf(['6 * 7'], 'end')];
+  const cells = [lesson.cells[1], ...lesson.cells.slice(asked, asked + 4),
+    ...cellsOf(['6 * 7'], 'end')];
   lab.write(PATH, { ...lesson, cells });
   await lab.open(PATH);
   const answer = notebookCell(page, 3), picture = outputOf(answer).locator('svg, img').first();

@@ -41,7 +41,9 @@ const cardText = (tab) => tab.locator(CARD)
 async function ready(tab) {
   await tab.mouse.move(1, 1); // on the site, positions are estimates until the reader moves
   await tab.locator('.ds-problem', { hasText: 'A proposed change' }).scrollIntoViewIfNeeded();
-  for (const field of ['summary', 'argument']) await expect(await FIELDS[field](tab)).toBeAttached();
+  for (const field of [FIELDS.summary, FIELDS.argument]) {
+    await expect(await field(tab)).toBeAttached();
+  }
   return tab;
 }
 
@@ -49,6 +51,7 @@ async function ready(tab) {
 function placesOf({ context, labServer, server, openTab }, folder) {
   const { desk } = labServer;
   return [{
+    name: 'desk',
     async open() {
       const tab = await context.newPage();
       await new JupyterLab(tab, labServer).showWithoutKernel(WRAP_UP);
@@ -65,6 +68,7 @@ function placesOf({ context, labServer, server, openTab }, folder) {
         { env: { ...process.env, DISTSYS_DESK: desk }, stdio: 'pipe' });
     },
   }, {
+    name: 'site',
     open: async () => ready(await openTab(pageOf(WRAP_UP))),
     stop: () => { server.isDown = true; },
     start: () => { server.isDown = false; },
@@ -140,7 +144,7 @@ for (const seed of SEEDS) {
       };
       for (let step = 1; step <= STEPS; step++) {
         const place = pick(places), name = pick(Object.keys(actions));
-        await test.step(`${place === places[0] ? 'desk' : 'site'}: type, then ${name}`, async () => {
+        await test.step(`${place.name}: type, then ${name}`, async () => {
           if (!place.tabs.length) await openIn(place);
           const tab = pick(place.tabs);
           await type(place, tab, step);

@@ -1,5 +1,5 @@
 // The parts into which the planner divides a notebook. Of a cell that the learner has written or
-// changed, the types and methods may be declared when they are needed, but the rest is left to them.
+// changed, the types and methods are declared when they are needed. The rest is left to them.
 import { cellsOf, originalsOf } from './planning.js';
 
 const known = new WeakMap();

@@ -25,6 +25,7 @@ const sentTo = new WeakMap();
 const failures = new Failures();
 
 const isCostly = (cell) => cell.wasSlow || cell.isLive || REAL_LIBRARY.test(cell.source);
+const isOwnCode = (cell) => cell.isOwn && !cell.isManual;
 const hasCode = (cell) => cell.isOwn && cell.parsed.snippets.some(({ declares }) => declares.length);
 
 class Prerequisites {
@@ -100,19 +101,20 @@ class Prerequisites {
     const needsRoom = this.analysis.get(target).plan.some((cell) => ROOM.test(cell.source));
     if (!needsRoom) this.sent.ledger.forgetOutdated(target, this.analysis, isPassedOver);
 
-    const held = this.missing(target).filter(isHeld);
+    const lacking = this.missing(target), held = lacking.filter(isHeld);
     const again = (more) => this.run(widget, {}, { agreed: [...agreed, ...more], isChecked }).catch(console.warn);
     const remedies = { run: again, skip: (cells) => this.skip(cells) ?? again([]), maySkip: (cells) => !cells.some(hasCode) };
     // As in plain Jupyter, the learner's own cell runs with the values that the kernel has.
     const isKnown = (cell) => !hasCode(cell) && cell.parsed.names.every((name) => this.sent.ledger.declarers.has(name));
-    const runsAnyway = target.isOwn && !isChecked && !CHECK.test(target.source) && held.every(isKnown);
+    const isFree = (cell) => !held.includes(cell) && (isOwnCode(cell) || !this.analysis.get(cell).plan.some((one) => held.includes(one)));
+    const runsAnyway = target.isOwn && !isChecked && !CHECK.test(target.source)
+      && lacking.every((cell) => held.includes(cell) ? isKnown(cell) : isFree(cell));
     const obstacles = held.map((cell) => ({ cell, error: failures.errorOf(cell, this.analysis) }));
     if (held.length && !runsAnyway) {
       this.notes.hold(target, obstacles, this.analysis, remedies);
       this.generation++;
       throw canceled(widget);
     }
-    const isFree = (cell) => !this.analysis.get(cell).plan.some((one) => held.includes(one));
     // A hidden cell must not miss its turn: later, it would see what the cells below it have changed.
     for (let next; next !== target;) {
       next = this.sent.ledger.overtaken(target, this.analysis, isPassedOver) ?? target;
@@ -167,7 +169,7 @@ class Prerequisites {
   async agreed(target, missing, agreed) {
     const costly = missing.filter((cell) => isCostly(cell) && !agreed.includes(cell));
     const choice = costly.length ? await this.notes.ask(costly) : 'all';
-    if (choice && this.sent) return choice === 'all' ? missing : []; // the kernel may have died during the dialog
+    if (choice && this.sent) return choice === 'all' ? missing : missing.filter(isOwnCode); // the kernel may have died during the dialog
     this.generation++;
     throw canceled(target.widget);
   }
