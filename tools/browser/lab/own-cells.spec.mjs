@@ -1,6 +1,8 @@
 // A lesson runs the learner's own statements only when they ask, and gives away no open guess.
+import { readdirSync } from 'node:fs';
 import { expect, expectSeen, test } from '../fixtures.mjs';
 import { notebookCell, notebookOf } from '../touching.mjs';
+import { built } from './built.mjs';
 
 const PATH = '0-start-here/00-start-here.ipynb';
 let lesson;
@@ -112,4 +114,37 @@ test('Run All gives away no open guess, and a peek is no first try', async ({ pa
   await expect(page.locator('.guess')).toContainText('a guess no longer counts. The answer: 2.');
   await expect(page.locator('.guess input:enabled')).toHaveCount(0);
   await expect.poll(() => JSON.stringify(lab.read('progress.json'))).toContain('saw the answer');
+});
+
+test('Shift-Enter stops at the line of a later stage', async ({ page, lab }) => {
+  const at = lesson.cells.findLastIndex(({ source }) => source.startsWith('grade("00-lossless"'));
+  await lab.showWithoutKernel(PATH);
+  await expect(notebookCell(page, at).locator('.opener')).toBeAttached();
+  await notebookCell(page, at - 1).focus();
+  await page.keyboard.press('Shift+Enter');
+  await expect(notebookCell(page, at)).toContainClass('jp-mod-active');
+});
+
+// The build has run all cells, so its outputs are those that Run All leaves on a fresh desk.
+test('no lesson shows the answer to an open guess', { tag: '@full' }, async ({ page, lab }) => {
+  test.setTimeout(1_800_000);
+  const paths = readdirSync(lab.desk, { recursive: true }).filter((one) => /^\d.*ipynb$/.test(one));
+  await lab.withholdKernels();
+  for (const path of paths) {
+    const copy = lab.read(path), run = new Map(built(path).cells.map((cell) => [cell.id, cell]));
+    const count = copy.cells.filter(({ cell_type, source }) =>
+      cell_type === 'code' && /\bpredict\(/.test(source)).length;
+    if (!count) continue;
+    const cells = copy.cells.map((cell) => cell.cell_type === 'code' ? run.get(cell.id)
+      : { ...cell, metadata: {} }); // which opens "Going further"
+    lab.write(path, { ...copy, cells });
+    await lab.show(path);
+    await page.getByLabel('Show all cells').check();
+    const answers = page.locator('.jp-Cell-outputArea', { hasText: 'The answer: ' });
+    await expect(answers, path).toHaveCount(count);
+    await expect(page.locator('.distsys-guesses-unknown')).toHaveCount(0);
+    await expect(answers.filter({ visible: true }), path).toHaveCount(0);
+    await page.goto('about:blank');
+    lab.write(path, copy);
+  }
 });

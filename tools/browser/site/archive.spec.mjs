@@ -17,6 +17,17 @@ with zipfile.ZipFile(out, "w", zipfile.${method}, compresslevel=1) as z:
     for name, content in ${files}.items(): z.writestr(name, content)
 sys.stdout.buffer.write(out.getvalue())`], { maxBuffer: Infinity });
 
+test('an import says if it has found no work, and shows a summary as it was typed', async ({ openTab }) => {
+  const tab = await openTab(pageOf('1-the-problem/19u-wrap-up.ipynb')), claim = tab.locator('.written').getByLabel(/^Claim/);
+  expect(await importZip(tab, zipOf('{"cv.txt": "Ten years of Java"}'))).toContain('no lessons and no progress');
+  await claim.fill('old');
+  const zip = await downloaded(tab, () => document.querySelector('.work button:not([name=import])').click());
+  await claim.fill('2 * 3');
+  await expect(tab.locator('.written')).toContainText('✓ Your answer is saved');
+  await importZip(tab, zip);
+  await expect(tab.locator('.version pre')).toHaveText('Claim. 2 * 3');
+});
+
 test('after importing an older backup, the page shows both versions of a cell', async ({ openTab }) => {
   const tab = await openTab(pageOf(LESSON)), newer = `${ANSWER} // <b>newer</b>`, other = tab.locator('.version');
   await exerciseCode(tab, ANSWER);

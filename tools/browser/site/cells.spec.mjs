@@ -92,6 +92,16 @@ test('a learner edits, runs and shares the cells of a lesson', async ({ page }) 
     await expect(sweep.locator('.cm-content')).not.toContainText('sleep');
   });
 
+  await test.step('a stopped cell is not started again for another', async () => {
+    await editAndRun(classes, /$/, '\nSystem.out.println("looping"); while (true) Thread.sleep(1);');
+    await expect(classes.locator('.outputs')).toContainText('looping');
+    await press(classes, 'Stop');
+    await expect(statusOf(classes)).toHaveText('Stopped.');
+    await press(race, 'Run');
+    await expect(race.getByRole('button', { name: 'Run that cell again' })).toBeVisible();
+    await edit(classes, /\nSystem.out.println\("looping.*/, '');
+  });
+
   await test.step('a dot offers completions, and Enter indents', async () => {
     await edit(exercise, /throw .*/, 'return 0;');
     await exercise.getByText('return').click();

@@ -84,4 +84,9 @@ test('a link replays its moves, and a damaged or huge one gets a sentence', asyn
   await page.goto('levels.html#level=%E0%A4%A');
   await expectSeen(page.getByText('This link names no level'));
   await expect(page.locator('.solved'), 'someone else’s win').toHaveCount(0);
+
+  await page.goto(addressOf('unsaved-vote', WIN[0]));
+  await page.locator(`[data-move="${WIN[1]}"]`).press('Enter');
+  await page.reload();
+  await expect(page.locator('.lv-bar'), 'the player’s move stays').toContainText('2 moves');
 });

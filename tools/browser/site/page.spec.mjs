@@ -36,6 +36,16 @@ test('a guess opens its result, is locked, and is still there after a reload', a
   await expect(explanation).toBeVisible();
 });
 
+test('after a look at the result, the guess no longer counts', async ({ page }) => {
+  await page.goto(FIRST_PAGE);
+  await expectKernel(page, /./);
+  await page.locator('[data-answers] > summary').first().click();
+  await expectSavedGuess(page, '(saw the answer first)');
+  await page.reload();
+  await expect(page.locator('.guess').first()).toContainText('a guess no longer counts');
+  await expect(page.locator('.guess').first().locator('input:enabled')).toHaveCount(0);
+});
+
 test('a lesson lists what remains, with links, until it is done', async ({ page }) => {
   await page.goto(FIRST_PAGE);
   const box = page.locator('.remaining'), solved = { points: 1, of: 1 };

@@ -90,6 +90,13 @@ test('the first lesson runs from a link, downloads at most 6 MB, and then works 
     }
   });
 
+  await test.step('but it gives away no open guess', async () => {
+    const answer = page.locator('.jp-Cell', { hasText: 'The answer: 2.' }).locator('.jp-OutputArea-output');
+    await expect(answer).toBeHidden();
+    await page.getByRole('button', { name: 'Show it without guessing' }).first().click();
+    await expect(answer).toBeVisible();
+  });
+
   const downloaded = [...requested];
   const bytes = downloaded.reduce((sum, address) => sum + gzipSync(published(address.slice(site.length))).length, 0);
   console.log(`# the first lesson in a tab downloads ${(bytes / 1e6).toFixed(3)} MB, compressed`);

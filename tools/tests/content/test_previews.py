@@ -11,7 +11,7 @@ from course.content.previews import previews, role
 
 
 def code(source):
-    return {"cell_type": "code", "source": source, "metadata": {}, "outputs": [{"text": "result"}]}
+    return {"id": source, "cell_type": "code", "source": source, "metadata": {}, "outputs": [{"text": "result"}]}
 
 
 class Previews(unittest.TestCase):
@@ -32,6 +32,8 @@ class Previews(unittest.TestCase):
             self.assertEqual(len(asked), contents.lesson(file).predictions, file.name)
             self.assertTrue(all(guess.revealed > guess.asked for guess in asked), file.name)
             self.assertTrue(all(one["awaits"] for one in shown if one["isAnswer"]), file.name)
+            by_id = {one["id"]: one for one in shown}
+            self.assertTrue(all(guess.key in by_id[cells[guess.revealed]["id"]]["withholds"] for guess in asked), file.name)
             for cell in cells:
                 if role(cell) == "check" and cell["outputs"]:
                     self.assertIn("Not attempted yet", printed(cell), file.name)

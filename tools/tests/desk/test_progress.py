@@ -11,7 +11,7 @@ from unittest import mock
 
 from course import progress as command
 from course.base.failure import Failure
-from course.base.paths import ROOT
+from course.base.paths import NOTEBOOKS, ROOT
 from course.content import contents
 from course.content.contents import Lesson
 from course.desk import progress
@@ -136,6 +136,14 @@ class WhatIsDone(Desk):
             "    15-lock            3 of 8 points, 2 hints", "",
             "You were in 15 · Clocks, at “In detail”.",
             "Next: 15 · Clocks, the exercise 15-lock."])
+
+    def test_after_run_all_the_place_is_the_first_task_that_remains(self) -> None:
+        lesson = contents.lessons()[0]
+        found = contents.cells(NOTEBOOKS / lesson.notebook)
+        code = [cell for cell in found if cell.kind == "code"]
+        for cell, wanted in ((code[-2], lesson.tasks[0]["cell"]), (code[1], code[1].identity)):
+            noted = {"lessons": {lesson.name: {"cell": cell.first_line, "at": "2026-12-21T14:55:07Z"}}}
+            self.assertEqual(progress.overview(noted, [lesson], NOTEBOOKS)["where"]["cell"], wanted)
 
     def test_after_the_last_lesson_come_those_that_were_left_out(self) -> None:
         self.write(lessons={"31-swim": {"at": "2026-12-21T14:55:07Z"}}, exercises={"31-belief": FULL})

@@ -86,6 +86,12 @@ class LabTest {
         assertEquals("You said two. The answer: one.", Lab.reveal("how many?", "one"));
     }
 
+    @Test void afterAPeekNoGuessCounts(@TempDir Path desk) {
+        Progress.at(desk).guessed("how many?", "(saw the answer first)");
+        assertTrue(Predictions.lock(Progress.at(desk), "how many?", "two", List.of("one", "two")).text().contains("no longer counts"));
+        assertEquals("The answer: two.", Predictions.tell(Progress.at(desk), "how many?", "two"));
+    }
+
     @Test @DisplayName("on a learner's desk a guess is still locked after a restart, unless the answers to choose from have changed")
     void predictionsLast(@TempDir Path desk) {
         Predictions.lock(Progress.at(desk), "how many?", "two", List.of("one", "two"));
