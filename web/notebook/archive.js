@@ -157,7 +157,7 @@ async function add(all) {
   facts.others.postMessage('saved');
   const hasWork = records.some(({ path }) => path === PROGRESS || theirs.get(path));
   return [hasWork ? `Imported ${counted(records.length, 'file')}.`
-    : `This zip has no lessons and no progress. Its ${counted(records.length, 'file')} went to the notebook’s file browser.`,
+    : `This zip has no lessons and no progress. Added ${counted(records.length, 'file')} to the notebook’s file browser.`,
     named && `Both versions of ${named} were kept. The imported one is in use; the lesson shows the other above it.`,
     renamed && 'Where a name was already in use, “(imported)” was added.'].filter(Boolean).join(' ');
 }

@@ -17,9 +17,8 @@ with zipfile.ZipFile(out, "w", zipfile.${method}, compresslevel=1) as z:
     for name, content in ${files}.items(): z.writestr(name, content)
 sys.stdout.buffer.write(out.getvalue())`], { maxBuffer: Infinity });
 
-test('an import says if it has found no work, and shows a summary as it was typed', async ({ openTab }) => {
+test('after an import, a summary’s other version reads as it was typed', async ({ openTab }) => {
   const tab = await openTab(pageOf('1-the-problem/19u-wrap-up.ipynb')), claim = tab.locator('.written').getByLabel(/^Claim/);
-  expect(await importZip(tab, zipOf('{"cv.txt": "Ten years of Java"}'))).toContain('no lessons and no progress');
   await claim.fill('old');
   const zip = await downloaded(tab, () => document.querySelector('.work button:not([name=import])').click());
   await claim.fill('2 * 3');
@@ -91,7 +90,7 @@ test('a bad zip is refused in one sentence, and changes nothing', { tag: '@firef
   const megabytes = isFull ? 200 : 1;
   if (!isFull) server.setConstant('run/archive.js', 'MOST_BYTES', megabytes * 1e6);
   const tab = await openTab(BLANK);
-  expect(await importZip(tab, zipOf('{"mine.txt": "my work"}'))).toBe('Imported 1 file.');
+  expect(await importZip(tab, zipOf('{"mine.txt": "my work"}'))).toContain('no lessons and no progress');
   const before = await records(tab), good = zipOf('{"new.txt": "", "last.txt": "my answer"}', 'ZIP_STORED'), corrupt = Buffer.from(good);
   corrupt.write('v', corrupt.indexOf('my answer'));
   for (const [zip, reason] of [
