@@ -3,6 +3,7 @@ import { lessonAt, resembles } from './bases.js';
 import { bringUpToDate, Copy } from './copy.js';
 import { FACT_EVENTS } from './facts.js';
 import { notice } from './notice.js';
+import { hear } from './record.js';
 import { notebookOf, showCells, textsIn } from './shared-cells.js';
 import { answer, notebookIn, transaction } from './storage.js';
 
@@ -107,8 +108,6 @@ export const savingPlugin = ({ IMainMenu }) => ({
     app.docRegistry.addWidgetExtension('Notebook', { createNew: (_, context) => void (copies.has(context) || keepNotebook(context)) });
     app.docRegistry.addWidgetExtension('Editor', { createNew: (_, context) => keepText(context, contents) });
     addCommands(app, menu);
-    for (const type of FACT_EVENTS) {
-      addEventListener(type, event => import('./record.js').then(({ hear }) => hear(event)));
-    }
+    for (const type of FACT_EVENTS) addEventListener(type, hear);
   },
 });

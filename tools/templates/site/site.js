@@ -91,8 +91,11 @@ for (const button of document.querySelectorAll(".work button")) {
       () => alert("This could not be loaded. Check your connection, then reload the page."));
 }
 
+// Even for a module that has loaded, import() takes a later task. Keystrokes overtake that, and a tab may close before it.
+let record = null;
 for (const type of ["distsys-level-solved", "distsys-answered", "distsys-record", "distsys-attempt-wanted"]) {
-  addEventListener(type, (event) => import("../run/record.js").then(({hear}) => hear(event), console.warn));
+  addEventListener(type, (event) => record ? record.hear(event)
+    : import("../run/record.js").then((loaded) => (record = loaded).hear(event), console.warn));
 }
 
 if (document.querySelector(".ticked")) {
