@@ -116,7 +116,7 @@ function effectsOf(cell, scope) {
     const overloads = [...snippet.declares.filter(name => scope.outlives(name, snippet.signature)),
       ...snippet.sets.filter(name => scope.hasCode(name))];
     const reached = scope.reachableFrom([...snippet.uses, ...overloads]);
-    for (const name of reached) if (!writes.has(name)) reads.set(name, scope.names.get(name).writer);
+    for (const name of reached) if (!writes.has(name) && !cell.ownVariables?.includes(name)) reads.set(name, scope.names.get(name).writer);
     const changed = snippet.declares.length ? scope.declare(snippet) : scope.execute(snippet, reached);
     // The lesson was written without the cells that a learner adds. Such a cell is needed for what it names, not for what it may do.
     const isNamed = name => [...snippet.declares, ...snippet.sets].includes(name)
@@ -133,6 +133,7 @@ function effectsOf(cell, scope) {
 /**
  * A map from each cell to its `source`; the names that it `writes`; those that it `reads`, each with the cell that wrote it last;
  * and its `plan`: the cells that it needs, in their order, and then itself. A cell also needs its `declarations`, if it has such a cell.
+ * That one lists the other's variables as its `ownVariables`, and needs no earlier ones of those names.
  */
 export function analyze(cells) {
   const scope = new Scope(), found = new Map();

@@ -28,7 +28,18 @@ export function notebookOf(model) {
   return { ...notebook, cells };
 }
 
-/** Touches only the cells that differ, so that the cursor stays where it is. */
+/** Replaces only the part that differs, in whole characters, so that the cursor keeps its place. */
+function showSource(cell, source) {
+  const [old, now] = [[...cell.getSource()], [...source]], most = Math.min(old.length, now.length);
+  let start = 0, end = 0;
+  while (start < most && old[start] === now[start]) start++;
+  while (start + end < most && old.at(-1 - end) === now.at(-1 - end)) end++;
+  const offsetOf = count => old.slice(0, count).join('').length;
+  const inserted = now.slice(start, now.length - end).join('');
+  cell.updateSource(offsetOf(start), offsetOf(old.length - end), inserted);
+}
+
+/** Touches only the cells that differ. */
 export function showCells(shared, cells) {
   const wanted = new Map(cells.map(cell => [cell.id, cell]));
   for (const [index, id] of [...idsOf(shared).entries()].reverse()) {
@@ -41,7 +52,7 @@ export function showCells(shared, cells) {
     const own = shared.getCell(index);
     ids.set(own, cell.id); // a move makes a new object
     if (says(own) === says(cell)) continue;
-    own.setSource(text(cell));
+    showSource(own, text(cell));
     own.setOutputs?.(cell.outputs ?? []);
   }
 }

@@ -44,14 +44,16 @@ export class Withheld {
   /** An edited cell still gives the answer away, so it is known by its id too. */
   #originalOf({ model }) {
     if (model?.type !== 'code') return undefined;
-    const source = model.sharedModel.getSource();
-    const same = this.built.filter(one => one.source === source);
+    const source = model.sharedModel.getSource().trim();
+    const same = this.built.filter(one => one.source.trim() === source);
     return (same.length ? same : this.built).find(one => one.id === model.id) ?? same[0];
   }
 
   #openFor(widget) {
     return this.#originalOf(widget)?.withholds.filter(key => this.guesses.isOpen(key)) ?? [];
   }
+
+  peekAt(widget) { this.#openFor(widget).forEach(key => this.guesses.peek(key)); }
 
   update() {
     if (this.notebook.isDisposed) return;
@@ -71,11 +73,10 @@ export class Withheld {
       this.notebook.activeCellIndex = widgets.indexOf(asking);
       this.notebook.scrollToCell(asking, 'center');
     };
-    const peek = () => this.#openFor(widget).forEach(key => this.guesses.peek(key));
     const note = element('p', { className: 'distsys-spoiler' },
       'This result would give away the answer to a question above.',
       element('button', { onclick: goToGuess }, 'Make your guess'),
-      element('button', { onclick: peek }, 'Show it without guessing'));
+      element('button', { onclick: () => this.peekAt(widget) }, 'Show it without guessing'));
     note.dataset.lmSuppressShortcuts = 'true';
     // A click must not select the cell, which would move the button away.
     note.addEventListener('mousedown', event => {

@@ -93,6 +93,25 @@ test('own statements run only when asked, but own code is used', async ({ page, 
   });
 });
 
+test('a check follows a helper below it, and misses one that is gone', async ({ page, lab }) => {
+  const own = cellsOf(['int n = 0;', `int n = 1;
+class MyCount implements MessageCount { public int perAddition() { return n * below(); } }`,
+  'grade("00-first-cell", MyCount.class)', 'int below() { return 4; }'], 'own');
+  lab.write(PATH, { ...lesson, cells: [lesson.cells[1], ...own] });
+  await lab.open(PATH);
+  await page.getByLabel('Show all cells').check();
+  const [answer, check, helper] = [2, 3, 4].map((at) => notebookCell(page, at));
+  await run(answer);
+  await run(check);
+  await expect(check).toContainText('1 of 1 point');
+  await write(helper, 'int below() { return 9; }');
+  await run(check);
+  await expect(check).toContainText('0 of 1 point');
+  await write(helper, 'int renamed() { return 4; }');
+  await run(check);
+  await expect(noteOf(check)).toContainText('“below”, which no cell declares');
+});
+
 test('Run All gives away no open guess, and a peek is no first try', async ({ page, lab }) => {
   const asked = lesson.cells.findIndex(({ source }) => source.startsWith('predict('));
   const cells = [lesson.cells[1], ...lesson.cells.slice(asked, asked + 4),

@@ -48,6 +48,11 @@ class LessonFile {
       this.keeper.discard();
       this.keeper.close();
     });
+    // A save that overtakes a rename would bring the old file back.
+    const rename = contents.rename.bind(contents);
+    const isMoved = (from) => !context.isDisposed && `${context.path}/`.startsWith(`${from}/`);
+    contents.rename = (from, to) =>
+      isMoved(from) ? this.exclusively(() => rename(from, to)) : rename(from, to);
     const revert = context.revert.bind(context);
     context.revert = () => this.load(revert());
     context.save = async () => {

@@ -1,7 +1,7 @@
 // The installed course, as tools/course/lab_server.py tells it. JupyterLite has no server, and so none of this.
 import { today } from './practice.js';
 
-const UNREACHABLE = 'The server does not respond. Is JupyterLab still running in its terminal?';
+export const UNREACHABLE = 'The server does not respond. Is JupyterLab still running in its terminal?';
 const NOT_SET_UP = 'Java was not ready. Once set-up has finished, open the exercise again.';
 
 export class Course {

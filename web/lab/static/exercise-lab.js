@@ -186,7 +186,8 @@ export class LabScreen extends Screen {
     // The learner may type on while Java starts. What is kept as a passing version must be the code that was compiled.
     let hasClass;
     do {
-      const { needed, names, isFresh } = await prerequisites.inspect(cell.widget);
+      const { needed, names, undeclared, isFresh } = await prerequisites.inspect(cell.widget);
+      if (undeclared) throw new Error(undeclared);
       hasClass = names?.length ? names.includes(className) : declares(cell.source, className);
       cell.needed = needed;
       this.checked = this.seen = cell.signature;

@@ -2,7 +2,7 @@
 // JupyterLite loads the extension too, but without this module.
 import { keepFacts, keepLesson } from './autosave.js';
 import { addCoursePanel } from './course-panel.js';
-import { Course } from './course.js';
+import { Course, UNREACHABLE } from './course.js';
 import { element } from './element.js';
 import { addExercisePanel } from './exercise-panel.js';
 import { runPrerequisites } from './prerequisites.js';
@@ -51,16 +51,33 @@ async function waitForSetup({ sessions }, course, Notification) {
   if (shown) show(SETUP.done);
 }
 
+/**
+ * JupyterLab's dialog about a lost connection comes back every few seconds, and takes the keys that the learner is typing. Its main
+ * plugin connects it to this signal: packages/application-extension/src/index.tsx.
+ */
+async function warnWithoutDialog({ restored, serviceManager }, { Notification, Signal }) {
+  await restored;
+  let id;
+  Signal.disconnectSender(serviceManager);
+  serviceManager.connectionFailure.connect(() => {
+    if (id) Notification.dismiss(id);
+    id = Notification.warning(UNREACHABLE, { autoClose: 10_000 });
+  });
+}
+
 /** Promises the function that activates it. `shared(name)` promises one of JupyterLab's modules; for `paths`, see course.js. */
 export async function prepare(shared, paths) {
   const [{ Dialog, Notification }, { CodeCell }, { NotebookActions }, outputarea, { ServerConnection }, { LabIcon }] = await Promise.all(
     ['apputils', 'cells', 'notebook', 'outputarea', 'services', 'ui-components'].map((name) => shared(`@jupyterlab/${name}`)));
   const { Widget } = await shared('@lumino/widgets'), course = new Course(paths, ServerConnection);
   const { PageConfig } = await shared('@jupyterlab/coreutils'), desk = PageConfig.getOption('distsysDesk');
+  const { Signal } = await shared('@lumino/signaling');
   document.head.append(...['tokens', 'installed', 'exercise', 'exercise-run', 'exercise-panel', 'lesson', 'reading']
     .map((name) => element('link', { rel: 'stylesheet', href: new URL(`${name}.css`, import.meta.url) })));
   return (services) => {
     waitForSetup(services.app.serviceManager, course, Notification);
+    // A hub's dialog is also the way to start the server again.
+    if (!PageConfig.getOption('hubPrefix')) warnWithoutDialog(services.app, { Notification, Signal });
     useServer(course);
     course.facts = keepFacts(course, desk);
     addReview(services, course, Widget);
@@ -71,7 +88,7 @@ export async function prepare(shared, paths) {
       if (!course.lessonIn(panel)) return;
       keepLesson(panel, services.app, desk);
       startKernelWhenShown(panel, services);
-      hideOutputsUntil(panel, showForReading(panel, course, { NotebookActions, Widget, outputarea }));
+      hideOutputsUntil(panel, showForReading(panel, course, { NotebookActions, Widget, outputarea, ...services }));
       panel.revealed.then(() => panel.isDisposed || showLineNumbers(panel));
     });
   };

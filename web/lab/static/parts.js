@@ -2,7 +2,29 @@
 // changed, the types and methods are declared when they are needed. The rest is left to them.
 import { cellsOf, originalsOf } from './planning.js';
 
-const known = new WeakMap();
+const known = new WeakMap(), copies = new WeakMap();
+
+export const isOwnCode = (part) => part.isOwn && !part.isManual;
+const usesOf = ({ parsed }) => parsed.snippets.flatMap(({ uses }) => uses);
+
+/** JShell lets code use a helper that stands below it, so a copy of that helper comes first. */
+function withHelpersFirst(parts) {
+  const all = [], declared = new Set();
+  function add(part) {
+    for (const name of part.parsed.names) declared.add(name);
+    for (const name of part.isOwn ? usesOf(part) : []) {
+      const helper = !declared.has(name)
+        && parts.find((one) => isOwnCode(one) && one.parsed.names.includes(name));
+      if (!helper) continue;
+      if (!copies.has(helper)) copies.set(helper, { isOwn: true, isQuiet: true });
+      const { widget, source, parsed } = helper;
+      add(Object.assign(copies.get(helper), { widget, source, parsed }));
+    }
+    all.push(part);
+  }
+  parts.forEach(add);
+  return all;
+}
 
 /**
  * Each cell has a last part, which stands for all of it when it runs. If that `isManual`, it has
@@ -11,7 +33,7 @@ const known = new WeakMap();
  */
 export function partsOf(notebook, built, { divided, parse }) {
   const cells = cellsOf(notebook), originals = originalsOf(cells, built);
-  return cells.flatMap((cell) => {
+  return withHelpersFirst(cells.flatMap((cell) => {
     if (!known.has(cell)) known.set(cell, { first: {}, last: {} });
     const { first, last } = known.get(cell), { widget } = cell, original = originals.get(cell);
     const isAdded = !original && !built.some(({ id }) => id === widget.model.id);
@@ -24,6 +46,7 @@ export function partsOf(notebook, built, { divided, parse }) {
       // The learner has not asked to see the answer to a prediction.
       isQuiet: Boolean(original?.isAnswer) && !widget.model.outputs.length,
     });
-    return isDivided ? [Object.assign(first, { isOwn: true }), last] : [last];
-  });
+    if (!isDivided) return [last];
+    return [Object.assign(first, { isOwn: true, ownVariables: last.parsed.names }), last];
+  }));
 }

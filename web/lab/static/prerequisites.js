@@ -2,7 +2,7 @@
 // statements unasked, nor a cell that has failed. Here a "cell" is a part of one: see parts.js.
 // Like Run All, it sends them all without waiting: after an error, the kernel drops the rest (distsys.kernel.StopOnError).
 import { Failures } from './failures.js';
-import { partsOf } from './parts.js';
+import { isOwnCode, partsOf } from './parts.js';
 import { loadPlanner } from './planning.js';
 import { isHidden } from './plumbing.js';
 import { planAroundRealSystems } from './real-systems.js';
@@ -25,7 +25,6 @@ const sentTo = new WeakMap();
 const failures = new Failures();
 
 const isCostly = (cell) => cell.wasSlow || cell.isLive || REAL_LIBRARY.test(cell.source);
-const isOwnCode = (cell) => cell.isOwn && !cell.isManual;
 const hasCode = (cell) => cell.isOwn && cell.parsed.snippets.some(({ declares }) => declares.length);
 
 class Prerequisites {
@@ -60,13 +59,22 @@ class Prerequisites {
     return (await sending).reply;
   }
 
-  /** Promises the widgets that a cell has `needed`, the `names` that it declares, and whether it `isFresh` in the kernel. */
+  /** A sentence if the learner's code for this cell uses something that only the kernel still has. The grader would not find it. */
+  undeclared(target) {
+    const isGone = (name) => this.sent.ledger.declarers.has(name) && !this.cells.some(({ parsed }) => parsed.names.includes(name));
+    const name = this.analysis.get(target).plan.filter((cell) => cell.isOwn)
+      .flatMap(({ parsed }) => parsed.isGuessed ? [] : parsed.snippets).flatMap(({ uses }) => uses).find(isGone);
+    return name && `Your code uses “${name}”, which no cell declares any more. Declare it again, or restart the kernel.`;
+  }
+
+  /** Promises the widgets that a cell has `needed`, the `names` that it declares, what is `undeclared`, and whether it `isFresh`. */
   async inspect(widget) {
     const cell = await this.plan(widget);
     if (!cell) return { needed: [], isFresh: false };
     const own = [cell.declarations ?? [], cell].flat(), needed = new Set(this.analysis.get(cell).plan.map((one) => one.widget));
     return {
       needed: [...needed].filter((one) => one !== widget), names: own.flatMap((one) => one.parsed.names),
+      undeclared: this.undeclared(cell),
       isFresh: widget.model.executionState !== 'running' && own.every((one) => this.sent.ledger.isFresh(one, this.analysis)),
     };
   }
@@ -94,6 +102,11 @@ class Prerequisites {
     this.notes.remove(widget);
     if (!target || !sessionContext.session?.kernel || !widget.model.sharedModel.getSource().trim()) {
       return { reply: this.execute(widget, sessionContext, metadata) };
+    }
+    if (CHECK.test(target.source) && this.undeclared(target)) {
+      this.notes.add(target, `This cell did not run. ${this.undeclared(target)}`).addClass('distsys-held');
+      this.generation++;
+      throw canceled(widget);
     }
     const sent = [], replies = [], isHeld = (cell) => this.isHeld(cell) && !agreed.includes(cell);
     const isPassedOver = (cell) => isHidden(cell.widget) && !CHECK.test(cell.source) && !this.mayAsk(cell) && !sent.includes(cell)

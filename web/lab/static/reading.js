@@ -46,7 +46,7 @@ function addPlace(panel, course) {
   first?.ready.then(() => first.node.prepend(line));
 }
 
-/** `ui` has NotebookActions, Widget and the module `outputarea`. */
+/** `ui` has the `app`, its `tracker`, NotebookActions, Widget and the module `outputarea`. */
 export async function showForReading(panel, course, ui) {
   const loading = Promise.all([course.built(panel), course.facts.read(), panel.context.ready]);
   const [{ cells, scripts }, saved] = await loading;
@@ -66,6 +66,10 @@ export async function showForReading(panel, course, ui) {
   };
   const guesses = new Guesses(panel, course, cells, { saved, onChange: update });
   const withheld = new Withheld(panel, cells, guesses);
+  ui.app.commands.commandExecuted.connect((_, { id }) => {
+    const isCopied = id === 'notebook:create-output-view' && ui.tracker.currentWidget === panel;
+    if (isCopied) withheld.peekAt(content.activeCell);
+  }, content);
   const isShown = (original) => guesses.allows(original);
   const previews = new Previews(panel, cells, ui.outputarea, isShown);
   const plumbing = new Plumbing(panel, cells, { previews, isShown, run });

@@ -23,6 +23,12 @@ function Pager(saved, challenger, status, takeCall) {
     event.preventDefault();
     takeCall(challenger ?? name.value);
   };
+  // JupyterLab cancels the Enter that would submit the form.
+  name.onkeydown = event => {
+    if (event.key !== "Enter" || event.isComposing) return;
+    event.preventDefault();
+    form.requestSubmit();
+  };
   if (!isChallenge) keepEntries("name", form, ["who"]);
   const resume = ({who, now, isOver}) =>
     button(isOver ? `Review ${whose(who)}` : `Resume ${whose(who)}, ${clock(now)}`, () => takeCall(who), {"class": "ds-resume"});
