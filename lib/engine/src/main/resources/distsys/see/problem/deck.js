@@ -95,8 +95,11 @@ function deckCard({id, title, problems}, name) {
     if (wanted === version && (!best || best.by === current?.by && best.at === current?.at)) {
       findOthers();
     } else {
+      const controls = () => [...card.querySelectorAll("input, textarea")];
+      const focused = controls().indexOf(document.activeElement);
       card.replaceChildren(); // so that the reader is not taken there
       deal(wanted);
+      controls()[focused]?.focus({preventScroll: true}); // the learner may be about to type
     }
   });
   return card;
