@@ -107,6 +107,11 @@ class MyCount implements MessageCount { public int perAddition() { return n * be
   await write(helper, 'int below() { return 9; }');
   await run(check);
   await expect(check).toContainText('0 of 1 point');
+  for (const source of ['int below() { return 4 }', 'int k = 4; int below() { return k; }']) {
+    await write(helper, source);
+    await run(check);
+    await expect(noteOf(check)).toContainText(`“${source.includes('k') ? 'k' : 'below'}” from`);
+  }
   await write(helper, 'int renamed() { return 4; }');
   await run(check);
   await expect(noteOf(check)).toContainText('“below”, which no cell declares');

@@ -33,6 +33,7 @@ async function append(tab, field, text) {
   await tab.bringToFront();
   await (await FIELDS[field](tab)).press('ControlOrMeta+End');
   await tab.keyboard.insertText(text);
+  if (field === 'argument') expect(await cardText(tab), 'what was just typed').toContain(text);
 }
 
 const cardText = (tab) => tab.locator(CARD)
@@ -44,6 +45,7 @@ async function ready(tab) {
   for (const field of [FIELDS.summary, FIELDS.argument]) {
     await expect(await field(tab)).toBeAttached();
   }
+  await expect(await FIELDS.code(tab)).toBeAttached(); // the site loads its editor on demand
   return tab;
 }
 

@@ -186,11 +186,11 @@ export class LabScreen extends Screen {
     // The learner may type on while Java starts. What is kept as a passing version must be the code that was compiled.
     let hasClass;
     do {
-      const { needed, names, undeclared, isFresh } = await prerequisites.inspect(cell.widget);
-      if (undeclared) throw new Error(undeclared);
+      const { needed, names, outdatedUse, isFresh } = await prerequisites.inspect(cell.widget);
       hasClass = names?.length ? names.includes(className) : declares(cell.source, className);
       cell.needed = needed;
       this.checked = this.seen = cell.signature;
+      if (outdatedUse) throw new Error(outdatedUse);
       const error = isFresh && !errorsOf(cell.widget) ? null : await this.runCell();
       if (error || cell.isStopped) return { error };
     } while (this.isStale);

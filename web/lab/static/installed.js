@@ -5,6 +5,7 @@ import { addCoursePanel } from './course-panel.js';
 import { Course, UNREACHABLE } from './course.js';
 import { element } from './element.js';
 import { addExercisePanel } from './exercise-panel.js';
+import { notice, withdraw } from './notice.js';
 import { runPrerequisites } from './prerequisites.js';
 import { showForReading } from './reading.js';
 import { useServer } from './remaining.js';
@@ -55,13 +56,15 @@ async function waitForSetup({ sessions }, course, Notification) {
  * JupyterLab's dialog about a lost connection comes back every few seconds, and takes the keys that the learner is typing. Its main
  * plugin connects it to this signal: packages/application-extension/src/index.tsx.
  */
-async function warnWithoutDialog({ restored, serviceManager }, { Notification, Signal }) {
+async function warnWithoutDialog({ restored, serviceManager }, Signal) {
   await restored;
-  let id;
+  let timer;
   Signal.disconnectSender(serviceManager);
   serviceManager.connectionFailure.connect(() => {
-    if (id) Notification.dismiss(id);
-    id = Notification.warning(UNREACHABLE, { autoClose: 10_000 });
+    // JupyterLab's own notifications load their code from the server.
+    notice('connection', UNREACHABLE);
+    clearTimeout(timer);
+    timer = setTimeout(() => withdraw('connection'), 10_000);
   });
 }
 
@@ -77,7 +80,7 @@ export async function prepare(shared, paths) {
   return (services) => {
     waitForSetup(services.app.serviceManager, course, Notification);
     // A hub's dialog is also the way to start the server again.
-    if (!PageConfig.getOption('hubPrefix')) warnWithoutDialog(services.app, { Notification, Signal });
+    if (!PageConfig.getOption('hubPrefix')) warnWithoutDialog(services.app, Signal);
     useServer(course);
     course.facts = keepFacts(course, desk);
     addReview(services, course, Widget);

@@ -18,8 +18,8 @@ const CHECK = /^\s*(?:grade|submit)\([^;]*\);?\s*(?:\/\/.*\s*)?$/;
 const ROOM = /\.dashboard\(\)/;
 
 /**
- * By session, which all views of a notebook share: the `ledger` of the cells that its kernel has been sent, their `imports`, those that
- * are `pending`, and the cells that the learner has `skipped`, each with its source at that time.
+ * By session, which all views of a notebook share: the `ledger` of the cells that its kernel has been sent, their `imports`, the names of
+ * their `code`, those that are `pending`, and the cells that the learner has `skipped`, each with its source at that time.
  */
 const sentTo = new WeakMap();
 const failures = new Failures();
@@ -59,22 +59,35 @@ class Prerequisites {
     return (await sending).reply;
   }
 
-  /** A sentence if the learner's code for this cell uses something that only the kernel still has. The grader would not find it. */
-  undeclared(target) {
-    const isGone = (name) => this.sent.ledger.declarers.has(name) && !this.cells.some(({ parsed }) => parsed.names.includes(name));
-    const name = this.analysis.get(target).plan.filter((cell) => cell.isOwn)
-      .flatMap(({ parsed }) => parsed.isGuessed ? [] : parsed.snippets).flatMap(({ uses }) => uses).find(isGone);
-    return name && `Your code uses “${name}”, which no cell declares any more. Declare it again, or restart the kernel.`;
+  /** A sentence if the learner's code for this cell would reach an old version of something that no cell above declares. */
+  outdatedUse(target) {
+    const { ledger, code } = this.sent, { plan } = this.analysis.get(target);
+    const declares = (name) => ({ parsed }) => parsed.names.includes(name);
+    for (const cell of plan.filter(({ isOwn, parsed }) => isOwn && !parsed.isGuessed)) {
+      for (const name of cell.parsed.snippets.flatMap(({ uses }) => uses).filter((one) => !plan.some(declares(one)))) {
+        const below = this.cells.find((one) => one.isOwn && declares(name)(one));
+        // A call may be to an inherited method, which a variable of that name does not hide.
+        const isCode = below ? hasCode(below) : code.has(name);
+        if (!isCode && !cell.source.replaceAll(`${name}(`, '').split(/[^\p{L}\p{N}_$]+/u).includes(name)) continue;
+        if (below?.isManual && ledger.runs.get(below)?.source !== below.source) {
+          return `Your code uses “${name}” from a cell further down, which has not run as it now reads. Run that cell first.`;
+        }
+        if (ledger.declarers.has(name) && !this.cells.some(declares(name))) {
+          return `Your code uses “${name}”, which no cell declares any more. Declare it again, or restart the kernel.`;
+        }
+      }
+    }
+    return undefined;
   }
 
-  /** Promises the widgets that a cell has `needed`, the `names` that it declares, what is `undeclared`, and whether it `isFresh`. */
+  /** Promises the widgets that a cell has `needed`, the `names` that it declares, any `outdatedUse`, and whether it `isFresh`. */
   async inspect(widget) {
     const cell = await this.plan(widget);
     if (!cell) return { needed: [], isFresh: false };
     const own = [cell.declarations ?? [], cell].flat(), needed = new Set(this.analysis.get(cell).plan.map((one) => one.widget));
     return {
       needed: [...needed].filter((one) => one !== widget), names: own.flatMap((one) => one.parsed.names),
-      undeclared: this.undeclared(cell),
+      outdatedUse: this.outdatedUse(cell),
       isFresh: widget.model.executionState !== 'running' && own.every((one) => this.sent.ledger.isFresh(one, this.analysis)),
     };
   }
@@ -87,7 +100,8 @@ class Prerequisites {
     const known = [...this.analysis ?? []], isKnown = (cell, at) => known[at]?.[0] === cell && known[at][1].source === cell.source;
     if (known.length !== this.cells.length || !this.cells.every(isKnown)) this.analysis = planner.analyze(this.cells);
     if (!this.sent) {
-      sentTo.set(this.panel.sessionContext, { ledger: new planner.Ledger(), imports: new Set(), pending: [], skipped: new Map() });
+      sentTo.set(this.panel.sessionContext,
+        { ledger: new planner.Ledger(), imports: new Set(), code: new Set(), pending: [], skipped: new Map() });
     }
     return this.cells.findLast((one) => one.widget === widget);
   }
@@ -103,8 +117,9 @@ class Prerequisites {
     if (!target || !sessionContext.session?.kernel || !widget.model.sharedModel.getSource().trim()) {
       return { reply: this.execute(widget, sessionContext, metadata) };
     }
-    if (CHECK.test(target.source) && this.undeclared(target)) {
-      this.notes.add(target, `This cell did not run. ${this.undeclared(target)}`).addClass('distsys-held');
+    const outdatedUse = (!target.isOwn || CHECK.test(target.source)) && this.outdatedUse(target);
+    if (outdatedUse) {
+      this.notes.add(target, `This cell did not run. ${outdatedUse}`).addClass('distsys-held');
       this.generation++;
       throw canceled(widget);
     }
@@ -204,6 +219,7 @@ class Prerequisites {
     for (const part of parts) {
       sent.ledger.begin(part, analysis)();
       sent.skipped.delete(part);
+      for (const name of part.parsed.snippets.flatMap(({ declares }) => declares)) sent.code.add(name);
       failures.forget(part);
     }
     const runs = parts.map((part) => sent.ledger.runs.get(part)), request = { fail: failures.begin(cell, analysis) };
