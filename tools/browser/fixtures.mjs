@@ -66,6 +66,27 @@ export function watch(context, errors) {
   });
 }
 
+const SAVING = /\/(api\/contents|distsys\/record)/;
+/** By context, the requests that are on their way to change a desk. */
+const saves = new WeakMap();
+
+function noteSaves(context) {
+  const pending = saves.set(context, new Set()).get(context);
+  context.on('request', (request) => request.method() !== 'GET' && SAVING.test(request.url()) && pending.add(request));
+  for (const type of ['requestfinished', 'requestfailed']) context.on(type, (request) => pending.delete(request));
+  // The end of a request is not always reported once its page has gone.
+  const forget = (page) => pending.forEach((request) => request.frame().page() === page && pending.delete(request));
+  context.on('page', (page) => page.on('close', forget).on('domcontentloaded', forget));
+}
+
+/** Closes all tabs of a test's context. No save of theirs reaches the desk afterwards, so the test can put the desk back. */
+export async function closeTabs(context) {
+  const pending = saves.get(context), pages = context.pages();
+  await context.route(SAVING, (route) => void pending.delete(route.request())); // never answered
+  await expect.poll(() => [...pending].map((request) => request.url()), { message: 'saves on their way', intervals: [20] }).toEqual([]);
+  await Promise.all(pages.map((tab) => tab.close()));
+}
+
 export const test = base.extend({
   /** The test fails unless this list is empty at its end. A test that expects an error removes it. */
   errors: async ({}, use) => {
@@ -76,6 +97,7 @@ export const test = base.extend({
 
   context: async ({ context, errors }, use) => {
     watch(context, errors);
+    noteSaves(context);
     await use(context);
   },
 

@@ -1,7 +1,7 @@
 // What the desk's own copy of a lesson gets: previews, the course and exercise panels, and the cells that a cell needs.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, expectAccessible, expectSeen, test } from '../fixtures.mjs';
+import { closeTabs, expect, expectAccessible, expectSeen, test } from '../fixtures.mjs';
 import { root } from '../settings.mjs';
 import { notebookCell, notebookOf } from '../touching.mjs';
 
@@ -30,7 +30,7 @@ async function write(cell, source) {
 test.use({ viewport: { width: 1366, height: 768 } });
 test.beforeEach(({ lab }) => { lesson = lab.read(PATH); });
 test.afterEach(async ({ page, lab }) => {
-  await page.close();
+  await closeTabs(page.context());
   await lab.stopKernels();
   lab.write(PATH, lesson);
   lab.write('progress.json', { version: 1 });

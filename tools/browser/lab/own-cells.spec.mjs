@@ -1,6 +1,6 @@
 // A lesson runs the learner's own statements only when they ask, and gives away no open guess.
 import { readdirSync } from 'node:fs';
-import { expect, expectSeen, test } from '../fixtures.mjs';
+import { closeTabs, expect, expectSeen, test } from '../fixtures.mjs';
 import { notebookCell, notebookOf } from '../touching.mjs';
 import { built } from './built.mjs';
 
@@ -28,7 +28,7 @@ test.beforeEach(({ lab }) => {
   lab.write('progress.json', { version: 1 });
 });
 test.afterEach(async ({ page, lab }) => {
-  await page.close();
+  await closeTabs(page.context());
   lab.write(PATH, lesson);
   lab.write('progress.json', { version: 1 });
 });

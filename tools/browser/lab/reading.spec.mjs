@@ -1,5 +1,5 @@
 // A lesson as a page to read: hidden plumbing, guesses, cards and forms.
-import { expect, expectAccessible, expectSeen, test } from '../fixtures.mjs';
+import { closeTabs, expect, expectAccessible, expectSeen, test } from '../fixtures.mjs';
 import { notebookCell } from '../touching.mjs';
 
 const FIRST = '0-start-here/00-start-here.ipynb', WRAP_UP = '1-the-problem/19u-wrap-up.ipynb';
@@ -14,7 +14,7 @@ test.beforeEach(({ lab }) => {
   lab.write('progress.json', { version: 1 });
 });
 test.afterEach(async ({ page, lab }) => {
-  await page.close();
+  await closeTabs(page.context());
   for (const [path, lesson] of lessons) lab.write(path, lesson);
   lab.write('progress.json', { version: 1 });
 });

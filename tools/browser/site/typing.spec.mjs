@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, isFull, python, root } from '../fixtures.mjs';
+import { closeTabs, expect, isFull, python, root } from '../fixtures.mjs';
 import { JupyterLab } from '../jupyterlab.mjs';
 import { picker } from '../seeded.mjs';
 import { pageOf } from './changing-site.mjs';
@@ -114,7 +114,7 @@ test.beforeEach(({ context, labServer, server }) => {
   server.setConstant('run/keeper.js', 'RETRY_DELAY', 500);
 });
 test.afterEach(async ({ context, labServer }) => {
-  await Promise.all(context.pages().map((tab) => tab.close()));
+  await closeTabs(context);
   writeFileSync(join(labServer.desk, WRAP_UP), given);
 });
 
