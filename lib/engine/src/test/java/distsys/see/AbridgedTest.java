@@ -33,7 +33,13 @@ class AbridgedTest {
         assertEquals("[n2, n1]", part.diagram().nodes().toString());
         assertTrue(part.trace().has(6) && !part.trace().has(5), "the message to n3 is gone");
         assertEquals("n1 → n2", part.trace().event(6).from() + " → " + part.trace().event(6).to());
-        assertEquals(part.trace(), Trace.parse(part.html()));
+        assertEquals(onPage(part, whole.trace()), Trace.parse(part.html()));
+    }
+
+    /** A page counts the events of the whole run, even if the last ones are left out. */
+    private static Trace onPage(SpaceTime part, Trace run) {
+        Trace drawn = part.trace();
+        return new Trace(drawn.settings(), drawn.nodes(), drawn.events(), drawn.changes(), drawn.clocks(), drawn.digest(), run.total());
     }
 
     @Test @DisplayName("refuses rows that it cannot draw")
@@ -58,7 +64,7 @@ class AbridgedTest {
             int every = 2 + seed % 5;
             SpaceTime part = SpaceTime.of(run).without(e -> e.seq() % every == 0 && e.kind() != Kind.CRASH)
                     .rows(run.nodes().get(2).name(), run.nodes().get(0).name());
-            assertEquals(part.trace(), Trace.parse(part.html()), "seed " + seed);
+            assertEquals(onPage(part, run), Trace.parse(part.html()), "seed " + seed);
             for (Event e : part.trace().events()) {
                 if (e.node() != null) assertEquals(run.state(run.event(e.seq()).node(), e.seq()), part.trace().state(e.node(), e.seq()));
             }
