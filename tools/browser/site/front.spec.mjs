@@ -63,10 +63,16 @@ test('three crashes need no Java and leave no leader; a restart, computed by Jav
   await test.step('an earlier crash takes back that restart', async () => {
     await visitStep(page, /began/);
     await node.click();
+    // The changed run's code comes after its film. A click in between must not be lost.
+    await page.locator('.ds-view').evaluate((view) => {
+      const { fetchCode } = view, held = new Promise((release) => { view.release = release; });
+      view.fetchCode = (film) => held.then(() => fetchCode(film));
+    });
     await press(page, `Crash ${name}`);
     await expect(page.locator('.ds-changes')).toContainText(`then crashed ${name}`);
     await seekToEnd();
     await node.click();
+    await page.locator('.ds-view').evaluate((view) => view.release());
     await expect(page.getByRole('button', { name: `Restart ${name}` })).toBeVisible();
   });
 

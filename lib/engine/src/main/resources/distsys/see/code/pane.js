@@ -6,6 +6,8 @@ const MOST_ROWS = 100;
 /** `player` is that of live/view.js; it is undefined for calls that belong to no run. */
 function Pane(root, player) {
   let tape = null, step, cursor = null, question = null, wrong = null, position, firstRow = null;
+  // What the reader chose on the stage while its recording was still to come.
+  let early = null;
   const noun = player ? "step" : "call", homes = new Map();
   const region = (name, label) => make("div", {"class": classes(name), role: "group", "aria-label": label, tabindex: 0, ...OURS});
   const code = region("listing", "The code"), answer = region("answer", "Questions and answers"), head = region("event", "This " + noun);
@@ -91,6 +93,7 @@ function Pane(root, player) {
 
   /** The arrow keys choose each entry of the Inspect menu in passing, so only a click goes anywhere. */
   function choose(choice, isClick) {
+    early = tape ? null : [choice, isClick];
     if (!tape) return;
     if (!choice) return put(null);
     const {node, slot, flight} = choice, {film, stage} = player;
@@ -242,7 +245,11 @@ function Pane(root, player) {
     prints.textContent = `Printed (${tape.prints.length})`;
     prints.hidden = !tape.prints.length;
     element.removeAttribute("aria-busy");
-    if (wasOpen) return player.seek(player.position);
+    if (wasOpen) {
+      player.seek(player.position);
+      if (early?.[0]) choose(...early);
+      return;
+    }
     root.insertBefore(element, player?.parts[0] ?? null);
     for (const one of player?.parts ?? []) {
       one.replaceWith(homes.set(one, new Comment()).get(one));
