@@ -1,6 +1,6 @@
 // Keeps the answers to open guesses out of sight in the site's notebook. The kernel asks them.
 import { isLesson } from './bases.js';
-import { PEEKED, factsOf, savedWord } from './guess.js';
+import { PEEKED, factsOf, isOpenIn } from './guess.js';
 import { progress, record } from './record.js';
 import { saves } from './storage.js';
 import { Withheld, hideOutputsUntil } from './withheld.js';
@@ -9,10 +9,7 @@ async function withhold(panel, actions) {
   const { path } = panel.context, lesson = /([^/]*)\.ipynb$/.exec(path)[1];
   const built = await (await fetch(new URL(`guesses/${path}.json`, import.meta.url))).json();
   let saved;
-  const isOpen = key => {
-    const { words } = built.find(one => one.guess?.key === key).guess;
-    return ![PEEKED, ...words].includes(savedWord(key, lesson, saved ?? {}));
-  };
+  const isOpen = key => isOpenIn(built, key, lesson, saved ?? {});
   const peek = key => record(factsOf(key, PEEKED, lesson));
   const withheld = new Withheld(panel, built, { isOpen, peek });
   const update = async () => {

@@ -24,15 +24,20 @@ export function guessForm({ question, key, options, words, right }, name) {
 export const PEEKED = '(saw the answer first)';
 
 /** As in distsys.judge.progress.Progress.guess: a lesson may have been renamed. */
-export const savedWord = (key, lesson, { lessons }) =>
+const savedWord = (key, lesson, { lessons }) =>
   [lessons?.[lesson], ...Object.values(lessons ?? {})]
     .map(one => one?.guesses?.[key]).find(Boolean);
 
-/** The word of the option that counts, or PEEKED; undefined while the guess is open. */
-export function lockedWord(form, lesson, progress) {
-  const word = savedWord(form.dataset.key, lesson, progress);
-  return [PEEKED, ...optionsOf(form).map(({ dataset }) => dataset.word)].find(one => one === word);
-}
+/** The one of a guess's `words` that counts, or PEEKED; undefined while the guess is open. */
+const countedWord = ({ key, words }, lesson, progress) =>
+  [PEEKED, ...words].find(one => one === savedWord(key, lesson, progress));
+
+export const lockedWord = (form, lesson, progress) => countedWord(
+  { key: form.dataset.key, words: optionsOf(form).map(one => one.dataset.word) }, lesson, progress);
+
+/** `built` are the lesson's code cells, as tools/course/content/previews.py describes them. */
+export const isOpenIn = (built, key, lesson, progress) =>
+  !countedWord(built.find(({ guess }) => guess?.key === key).guess, lesson, progress);
 
 /** What progress.json gains with this guess. */
 export const factsOf = (key, word, lesson) =>

@@ -2,7 +2,7 @@
 import { addTo, shielded, whenRendered } from './added.js';
 import { element } from './element.js';
 import {
-  PEEKED, factsOf, guessForm, lock, lockedWord, onGuess, savedWord, showOutcome,
+  PEEKED, factsOf, guessForm, isOpenIn, lock, lockedWord, onGuess, showOutcome,
 } from './guess.js';
 import { cellsOf, originalsOf } from './planning.js';
 
@@ -61,10 +61,10 @@ export class Guesses {
 
   add(widget, guess) {
     const form = shielded(guessForm(guess, `distsys-guess-${++names}`));
-    const skip = () => this.guess(form, PEEKED).then(() => showOutcome(form));
+    const skip = () => this.guess(guess.key, PEEKED, form).then(() => showOutcome(form));
     form.append(element('button', { onclick: skip }, 'Show the answer without guessing'));
     onGuess(form, async (word, option) => {
-      const shown = this.guess(form, word);
+      const shown = this.guess(guess.key, word, form);
       option.focus({ preventScroll: true }); // so that Shift-Enter goes on from here
       await shown;
       requestAnimationFrame(() => showOutcome(form));
@@ -79,14 +79,13 @@ export class Guesses {
     if (word) lock(form, word);
   }
 
-  /** Promises that the result is shown. */
-  guess(form, word) {
-    lock(form, word);
-    this.settle(form.dataset.key, word, form);
+  /** Promises that the result is shown. A question whose cell has been edited has no `form`. */
+  guess(key, word, form) {
+    if (form) lock(form, word);
+    this.settle(key, word, form);
     return this.onChange();
   }
 
-  /** A question whose cell has been edited has no `form`. */
   async settle(key, word, form) {
     this.answered.add(key);
     const first = form && lockedWord(form, this.lesson, await this.course.facts.read());
@@ -95,16 +94,11 @@ export class Guesses {
   }
 
   isOpen(key) {
-    const { words } = this.built.find(({ guess }) => guess?.key === key).guess;
-    const word = savedWord(key, this.lesson, this.saved);
-    return !this.answered.has(key) && ![PEEKED, ...words].includes(word);
+    return !this.answered.has(key) && isOpenIn(this.built, key, this.lesson, this.saved);
   }
 
   peek(key) {
-    const form = [...this.forms.values()].find(({ dataset }) => dataset.key === key);
-    if (form) lock(form, PEEKED);
-    this.settle(key, PEEKED, form);
-    this.onChange();
+    this.guess(key, PEEKED, [...this.forms.values()].find(({ dataset }) => dataset.key === key));
   }
 
   /** Opens the fold once the guess is made. */

@@ -5,7 +5,9 @@ import { cellsOf, originalsOf } from './planning.js';
 const known = new WeakMap(), copies = new WeakMap();
 
 export const isOwnCode = (part) => part.isOwn && !part.isManual;
-const usesOf = ({ parsed }) => parsed.snippets.flatMap(({ uses }) => uses);
+export const hasCode = (part) =>
+  part.isOwn && part.parsed.snippets.some(({ declares }) => declares.length);
+export const usesOf = ({ parsed }) => parsed.snippets.flatMap(({ uses }) => uses);
 
 /** JShell lets code use a helper that stands below it, so a copy of that helper comes first. */
 function withHelpersFirst(parts) {

@@ -2,7 +2,8 @@
 // statements unasked, nor a cell that has failed. Here a "cell" is a part of one: see parts.js.
 // Like Run All, it sends them all without waiting: after an error, the kernel drops the rest (distsys.kernel.StopOnError).
 import { Failures } from './failures.js';
-import { isOwnCode, partsOf } from './parts.js';
+import { outdatedUseIn } from './outdated.js';
+import { hasCode, isOwnCode, partsOf } from './parts.js';
 import { loadPlanner } from './planning.js';
 import { isHidden } from './plumbing.js';
 import { planAroundRealSystems } from './real-systems.js';
@@ -25,7 +26,6 @@ const sentTo = new WeakMap();
 const failures = new Failures();
 
 const isCostly = (cell) => cell.wasSlow || cell.isLive || REAL_LIBRARY.test(cell.source);
-const hasCode = (cell) => cell.isOwn && cell.parsed.snippets.some(({ declares }) => declares.length);
 
 class Prerequisites {
   /** Requests are sent in order, although one may have to wait for a dialog. */
@@ -59,26 +59,7 @@ class Prerequisites {
     return (await sending).reply;
   }
 
-  /** A sentence if the learner's code for this cell would reach an old version of something that no cell above declares. */
-  outdatedUse(target) {
-    const { ledger, code } = this.sent, { plan } = this.analysis.get(target);
-    const declares = (name) => ({ parsed }) => parsed.names.includes(name);
-    for (const cell of plan.filter(({ isOwn, parsed }) => isOwn && !parsed.isGuessed)) {
-      for (const name of cell.parsed.snippets.flatMap(({ uses }) => uses).filter((one) => !plan.some(declares(one)))) {
-        const below = this.cells.find((one) => one.isOwn && declares(name)(one));
-        // A call may be to an inherited method, which a variable of that name does not hide.
-        const isCode = below ? hasCode(below) : code.has(name);
-        if (!isCode && !cell.source.replaceAll(`${name}(`, '').split(/[^\p{L}\p{N}_$]+/u).includes(name)) continue;
-        if (below?.isManual && ledger.runs.get(below)?.source !== below.source) {
-          return `Your code uses “${name}” from a cell further down, which has not run as it now reads. Run that cell first.`;
-        }
-        if (ledger.declarers.has(name) && !this.cells.some(declares(name))) {
-          return `Your code uses “${name}”, which no cell declares any more. Declare it again, or restart the kernel.`;
-        }
-      }
-    }
-    return undefined;
-  }
+  outdatedUse(target) { return outdatedUseIn(this.analysis.get(target).plan, this.cells, this.sent); }
 
   /** Promises the widgets that a cell has `needed`, the `names` that it declares, any `outdatedUse`, and whether it `isFresh`. */
   async inspect(widget) {
@@ -120,8 +101,7 @@ class Prerequisites {
     const outdatedUse = (!target.isOwn || CHECK.test(target.source)) && this.outdatedUse(target);
     if (outdatedUse) {
       this.notes.add(target, `This cell did not run. ${outdatedUse}`).addClass('distsys-held');
-      this.generation++;
-      throw canceled(widget);
+      throw this.dropWaiting(widget);
     }
     const sent = [], replies = [], isHeld = (cell) => this.isHeld(cell) && !agreed.includes(cell);
     const isPassedOver = (cell) => isHidden(cell.widget) && !CHECK.test(cell.source) && !this.mayAsk(cell) && !sent.includes(cell)
@@ -129,19 +109,12 @@ class Prerequisites {
     const needsRoom = this.analysis.get(target).plan.some((cell) => ROOM.test(cell.source));
     if (!needsRoom) this.sent.ledger.forgetOutdated(target, this.analysis, isPassedOver);
 
-    const lacking = this.missing(target), held = lacking.filter(isHeld);
+    const { obstacles, isFree, mayRunWithout } = this.obstaclesTo(target, isHeld);
     const again = (more) => this.run(widget, {}, { agreed: [...agreed, ...more], isChecked }).catch(console.warn);
     const remedies = { run: again, skip: (cells) => this.skip(cells) ?? again([]), maySkip: (cells) => !cells.some(hasCode) };
-    // As in plain Jupyter, the learner's own cell runs with the values that the kernel has.
-    const isKnown = (cell) => !hasCode(cell) && cell.parsed.names.every((name) => this.sent.ledger.declarers.has(name));
-    const isFree = (cell) => !held.includes(cell) && (isOwnCode(cell) || !this.analysis.get(cell).plan.some((one) => held.includes(one)));
-    const runsAnyway = target.isOwn && !isChecked && !CHECK.test(target.source)
-      && lacking.every((cell) => held.includes(cell) ? isKnown(cell) : isFree(cell));
-    const obstacles = held.map((cell) => ({ cell, error: failures.errorOf(cell, this.analysis) }));
-    if (held.length && !runsAnyway) {
+    if (obstacles.length && (isChecked || !mayRunWithout)) {
       this.notes.hold(target, obstacles, this.analysis, remedies);
-      this.generation++;
-      throw canceled(widget);
+      throw this.dropWaiting(widget);
     }
     // A hidden cell must not miss its turn: later, it would see what the cells below it have changed.
     for (let next; next !== target;) {
@@ -151,9 +124,29 @@ class Prerequisites {
       replies.push(...this.sendAbove(target, missing, (cell) => cell.isQuiet));
       sent.push(...missing);
     }
-    if (held.length) this.notes.warn(target, obstacles, this.analysis, remedies);
+    if (obstacles.length) this.notes.warn(target, obstacles, this.analysis, remedies);
     if (sent.length) this.notes.tell(target, sent, replies, this.analysis, remedies);
     return { reply: this.send(target, metadata, false) };
+  }
+
+  /**
+   * The `obstacles` are the missing cells that only the learner may start, each with its `error` if it has failed. A cell that `isFree`
+   * needs none of them.
+   */
+  obstaclesTo(target, isHeld) {
+    const lacking = this.missing(target), held = lacking.filter(isHeld);
+    const isFree = (cell) => !held.includes(cell) && (isOwnCode(cell) || !this.analysis.get(cell).plan.some((one) => held.includes(one)));
+    // As in plain Jupyter, the learner's own cell runs with the values that the kernel has.
+    const isKnown = (cell) => !hasCode(cell) && cell.parsed.names.every((name) => this.sent.ledger.declarers.has(name));
+    const mayRunWithout = target.isOwn && !CHECK.test(target.source)
+      && lacking.every((cell) => held.includes(cell) ? isKnown(cell) : isFree(cell));
+    return { obstacles: held.map((cell) => ({ cell, error: failures.errorOf(cell, this.analysis) })), isFree, mayRunWithout };
+  }
+
+  /** Drops the requests that wait behind this widget's, as an error would. Returns what to throw. */
+  dropWaiting(widget) {
+    this.generation++;
+    return canceled(widget);
   }
 
   /** Sends the `chosen` cells, and of the others above the target only their imports. Returns the replies to the first. */
@@ -198,8 +191,7 @@ class Prerequisites {
     const costly = missing.filter((cell) => isCostly(cell) && !agreed.includes(cell));
     const choice = costly.length ? await this.notes.ask(costly) : 'all';
     if (choice && this.sent) return choice === 'all' ? missing : missing.filter(isOwnCode); // the kernel may have died during the dialog
-    this.generation++;
-    throw canceled(target.widget);
+    throw this.dropWaiting(target.widget);
   }
 
   /**

@@ -1,5 +1,6 @@
 // A real system keeps what is done to it, so a cell that uses one must never be repeated unasked: it could undo a later write.
 
+export const hasWord = (source, word) => source.split(/[^\p{L}\p{N}_$]+/u).includes(word);
 /** Leaves out the planner's placeholders, such as OUTSIDE, which every later cell reads. */
 const variablesAssignedBy = ({ assigns, uses }) => assigns.filter((name) => uses.includes(name));
 const namesSetBy = ({ parsed }) => [...parsed.names, ...parsed.snippets.flatMap(variablesAssignedBy)];
@@ -11,7 +12,7 @@ const namesSetBy = ({ parsed }) => [...parsed.names, ...parsed.snippets.flatMap(
 export function planAroundRealSystems(target, analysis, missing) {
   const { plan } = analysis.get(target);
   const mentions = (cell, name) => analysis.get(cell).reads.has(name) && !cell.parsed.names.includes(name)
-    && cell.source.split(/[^\p{L}\p{N}_$]+/u).includes(name);
+    && hasWord(cell.source, name);
 
   // A live cell is needed only for the names that it sets, never for what it does to the system.
   const needed = [target], isUsed = (name) => needed.some((later) => mentions(later, name));
