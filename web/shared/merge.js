@@ -10,9 +10,15 @@ function isReplacedBy(state, other) {
   return writerOf(other) === writerOf(state) ? timeOf(other) > timeOf(state) : typeof seen === 'string' && seen >= timeOf(state);
 }
 
+/** A file that was edited by hand may list none. */
+function statesIn({ all, ...own }) {
+  const listed = Array.isArray(all) ? all.filter(isObject) : [];
+  return listed.length ? listed : [own];
+}
+
 /** The later state, with the better result, and `all` states that no other has replaced. */
 function attemptOf(mine, theirs) {
-  const both = [mine, theirs].flatMap(one => Array.isArray(one.all) ? one.all.filter(isObject) : [one]);
+  const both = [mine, theirs].flatMap(statesIn);
   const kept = both.filter((state, at) => !both.some(other => isReplacedBy(state, other))
     && both.findIndex(other => writerOf(other) === writerOf(state) && timeOf(other) === timeOf(state)) === at);
   const all = kept.sort((a, b) => (timeOf(a) < timeOf(b)) - (timeOf(a) > timeOf(b)));

@@ -22,9 +22,11 @@ def is_replaced_by(state: Part, other: Part) -> bool:
 
 
 def states_in(attempt: Part) -> list[Part]:
-    if not isinstance(attempt.get("all"), list):
-        return [attempt]
-    return [state for state in attempt["all"] if isinstance(state, dict)]
+    """A file that was edited by hand may list none."""
+    own = dict(attempt)
+    listed = own.pop("all", None)
+    states = [one for one in listed if isinstance(one, dict)] if isinstance(listed, list) else []
+    return states or [own]
 
 
 def merged(mine: Part, theirs: Part) -> Part:

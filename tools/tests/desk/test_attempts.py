@@ -60,6 +60,14 @@ class Attempts(unittest.TestCase):
         self.assertEqual(attempts.merged(missed, solved),
                          missed | {"result": "corrected", "solvedAt": "1", "all": [missed, solved]})
 
+    @needs_node
+    def test_a_list_that_was_spoiled_by_hand_drops_no_answer(self):
+        other = {"at": "2", "words": "theirs"}
+        calls = [[in_file({"at": "1", "words": "mine", "all": spoiled}), in_file(other)]
+                 for spoiled in ([], [3, None], "text", None)]
+        both = in_node("merge.js", "joined", calls) + [importing.joined(*call) for call in calls]
+        self.assertEqual([words_in(one) for one in both], [{"mine", "theirs"}] * 8)
+
     def test_one_writer_replaces_its_own_text(self):
         first, second = ({"by": "w", "at": at, "words": at} for at in "12")
         self.assertEqual(attempts.merged(first, second), second)

@@ -91,12 +91,14 @@ export class Draft {
    * that is still open is taken later, if that tab closes without saving.
    */
   async adopt(take) {
-    const read = async key => {
+    const readOrThrow = async key => {
       const left = JSON.parse(inLocalStorage(storage => storage.getItem(key)) ?? null);
       const stored = await inStore('readonly', store => store.get(key));
       const latest = stored && !(left?.number > stored.number) ? stored : left;
       if (latest && await take(JSON.parse(latest.json)) !== false) await remove(key);
     };
+    // A damaged draft stays where it is, and must not hold up the others.
+    const read = key => readOrThrow(key).catch(console.warn);
     const whenClosed = async key => {
       this.#awaited.add(key);
       await navigator.locks.request(key, () => read(key));

@@ -20,7 +20,8 @@ function Attempt(key, show) {
   function hear(progress) {
     const saved = progress.attempts?.[key];
     if (!saved && shown !== null) return;
-    const others = [saved?.all ?? saved ?? []].flat()
+    const listed = [saved?.all].flat().filter(state => state && typeof state === "object");
+    const others = (listed.length ? listed : [saved])
       .filter(state => state && !own.has(state.by) && !isReplaced(state, [...own.values()]));
     const signature = others.map(state => [writerOf(state), state.at]).join();
     if (signature === shown) return;
