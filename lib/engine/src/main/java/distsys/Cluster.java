@@ -38,6 +38,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.OptionalInt;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -657,7 +658,7 @@ public final class Cluster<N extends Node<?>> {
             throw new IllegalStateException("searchFaults(…) chooses the faults and the end of each run itself; leave out "
                     + (hasFaults ? "the cluster's own faults" : "until(…)"));
         }
-        return new FaultSearch<>(this, goal, isMet, FaultModel.among(splits().servers()), FaultSearch.STEPS);
+        return new FaultSearch<>(this, goal, isMet, FaultModel.among(splits().servers()), OptionalLong.empty());
     }
 
     long ownSeed() {
@@ -668,6 +669,13 @@ public final class Cluster<N extends Node<?>> {
     Run<N> replay(FaultScript found, FaultModel model) {
         return wanting(claims()).deferring(DeferredFaults.NONE).seed(found.runSeed()).faults(found.plan()).events(settings.events() + found.steps())
                 .run(Duration.ofNanos(found.healed()).plus(model.recovery()));
+    }
+
+    /** The same, but it goes on until these scripts have ended, for at most a day and so many more steps. */
+    Run<N> replayToTheEndOf(List<Integer> scripts, FaultScript found, long steps) {
+        Predicate<List<N>> haveEnded = nodes -> scripts.stream().allMatch(index -> Script.hasEnded(nodes.get(index)));
+        return wanting(claims().until(haveEnded)).deferring(DeferredFaults.NONE).seed(found.runSeed()).faults(found.plan())
+                .events(found.steps() + steps).run(Duration.ofNanos(found.healed()).plus(ScriptedWork.LONGEST));
     }
 
     /** One run of a search. It has no probes, which would take millions of samples in an outage of hours. */

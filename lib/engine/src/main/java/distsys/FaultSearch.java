@@ -21,6 +21,7 @@ import distsys.trace.Times;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -32,21 +33,26 @@ import java.util.function.Predicate;
  */
 public final class FaultSearch<N extends Node<?>> implements Shown {
 
-    static final long STEPS = 500_000;
+    private static final long STEPS = 500_000;
     /** One in this many steps goes to long outages. */
     private static final int OUTAGE_SHARE = 5;
 
     /** How a run can miss its goal without failing. */
     private enum Missed { TIME, EVENTS }
 
-    /** The scripts get this fraction of the steps, once, to run to their end. */
+    /** In one run, the scripts get this fraction of the steps to reach their end. */
     private static final int SCRIPTS_SHARE = 20;
 
     private final Cluster<N> cluster;
     private final String goal;
     private final Predicate<? super List<N>> isMet;
     private final FaultModel model;
+    private final OptionalLong chosenSteps;
     private final long steps;
+    /** Null if the cluster has no scripts. */
+    private ScriptedWork work;
+    /** The events of all runs that went on for the scripts' sake. */
+    private long followed;
     /** Null until the search has run. A failure that repeats is in it with its script shrunk. */
     private Result<Run<N>> result;
     /** Why runs without a failure prove nothing; empty if all of them were simulated whole. */
@@ -57,12 +63,13 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
     private boolean isMissedAfterScripts;
 
     FaultSearch(Cluster<N> cluster, String goal, Predicate<? super List<N>> isMet, FaultModel model,
-                long steps) {
+                OptionalLong chosenSteps) {
         this.cluster = cluster;
         this.goal = goal;
         this.isMet = isMet;
         this.model = model;
-        this.steps = steps;
+        this.chosenSteps = chosenSteps;
+        steps = chosenSteps.orElse(STEPS);
     }
 
     /**
@@ -79,13 +86,16 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
             throw new IllegalArgumentException("this model allows no fault: a lost, late or"
                     + " duplicated message needs two nodes, and a crash or a pause needs one");
         }
-        return new FaultSearch<>(cluster, goal, isMet, allowed, steps);
+        return new FaultSearch<>(cluster, goal, isMet, allowed, chosenSteps);
     }
 
-    /** The same search for this many deliveries, losses and timers in all; 500,000 if not set. */
+    /**
+     * The same search for this many deliveries, losses and timers in all; 500,000 if not set. With
+     * a bound that you chose, a script that keeps sending need not end.
+     */
     public FaultSearch<N> steps(long count) {
         if (count < 1) throw new IllegalArgumentException("a search takes at least 1 step");
-        return new FaultSearch<>(cluster, goal, isMet, model, count);
+        return new FaultSearch<>(cluster, goal, isMet, model, OptionalLong.of(count));
     }
 
     /** Whether some run has failed, even if that did not repeat. If not, that proves nothing. */
@@ -142,20 +152,27 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
         var searcher = new Searcher<Run<N>>((faults, _) -> attempt(faults), FaultSearch::kindOf);
         var chains = new Chains(cluster.ownSeed(), steps, steps / OUTAGE_SHARE);
         try (var _ = Prints.leftOut("while faults were tried")) {
-            Optional<ScriptedWork> work = cluster.scriptedWork(1 + steps / SCRIPTS_SHARE);
-            Result<Run<N>> found = work.flatMap(this::failureWithoutFaults).orElseGet(
+            work = cluster.scriptedWork(scriptSteps()).orElse(null);
+            Result<Run<N>> found = failureWithoutFaults().orElseGet(
                     () -> searcher.search(chains, Set.of(goal), Set.of(goal)).get(goal));
             if (found instanceof Passed<?> passed && !passed.couldStrike()) {
                 doubt = "Cannot tell: no fault had anything to strike, because the nodes "
                         + model.network() + " of the model send each other no message.";
             }
-            if (doubt.isEmpty()) doubt = work.map(done -> done.doubt(lastHealed)).orElse("");
+            if (doubt.isEmpty() && work != null) {
+                doubt = work.doubt(lastHealed, chosenSteps.isPresent());
+            }
             result = found instanceof Failed<Run<N>> failed ? shrunk(searcher, failed) : found;
         }
         return result;
     }
 
-    private Optional<Result<Run<N>>> failureWithoutFaults(ScriptedWork work) {
+    private long scriptSteps() {
+        return 1 + steps / SCRIPTS_SHARE;
+    }
+
+    private Optional<Result<Run<N>>> failureWithoutFaults() {
+        if (work == null) return Optional.empty();
         FaultScript calm = work.withoutFaults(model.recovery());
         Run<N> run = attempt(calm).failures().get(goal);
         lastHealed = 0;
@@ -168,6 +185,7 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
     private Result<Run<N>> shrunk(Searcher<Run<N>> searcher, Failed<Run<N>> failed) {
         FaultScript script = searcher.shrink(goal, failed, model.longest());
         Run<N> shown = cluster.replay(script, model);
+        if (failed.failure().failed() && !shown.failed()) shown = finished(shown, script);
         // By chance, a failure that depends on something outside the run may repeat once.
         boolean repeats = searcher.isAlike(failed.failure(), attempt(script).failures().get(goal))
                 && (shown.failed() || !failed.failure().failed());
@@ -183,8 +201,25 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
         });
         if (doubt.isEmpty()) doubt = run.escapes().doubt();
         lastHealed = Math.max(lastHealed, faults.healed());
+        // A replay must repeat what was found, even if the steps for scripts are used up.
+        boolean mayGoOn = followed < steps || faults instanceof FaultScript;
+        if (hasRecovered[0] && !run.failed() && mayGoOn) run = finished(run, faults.script());
         boolean passes = hasRecovered[0] && !run.failed();
         return new Attempt<>(passes ? Map.of() : Map.of(goal, run), run.trace().total());
+    }
+
+    /** The goal may be met while a script still waits, and then fails for what a fault has done. */
+    private Run<N> finished(Run<N> run, FaultScript faults) {
+        if (work == null || work.unfinishedIn(run, faults).isEmpty()) return run;
+        Run<N> whole = cluster.replayToTheEndOf(work.unfinishedIn(run, faults), faults,
+                scriptSteps());
+        followed += whole.trace().total();
+        List<Integer> stuck = work.unfinishedIn(whole, faults);
+        if (doubt.isEmpty() && !whole.failed() && !stuck.isEmpty()) {
+            doubt = "Cannot tell: after some faults, " + cluster.ids().get(stuck.getFirst())
+                    + " did not finish its script for as long as the search could follow it.";
+        }
+        return whole;
     }
 
     private static Object kindOf(Run<?> run) {

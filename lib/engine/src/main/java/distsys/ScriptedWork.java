@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * What a cluster's scripts do when nothing fails. A search's runs end as soon as the goal is met,
@@ -30,12 +31,21 @@ record ScriptedWork(Run<?> calm) {
                 calm.end() + recovery.toNanos(), calm.trace().total());
     }
 
+    /** The indexes of the living scripts that end without faults, but have not in this run. */
+    List<Integer> unfinishedIn(Run<?> run, FaultScript faults) {
+        return IntStream.range(0, calm.trace().nodes().size()).boxed()
+                .filter(index -> Script.hasEnded(calm.node(index)))
+                .filter(index -> !Script.hasEnded(run.node(index)))
+                .filter(index -> !faults.dead().contains(index)).toList();
+    }
+
     /**
      * Why the search has not tested some script; empty if it has.
      *
-     * @param healed when the last fault of any of its runs ended, in nanoseconds
+     * @param healed    when the last fault of any of its runs ended, in nanoseconds
+     * @param isBounded whether the user has chosen the number of steps
      */
-    String doubt(long healed) {
+    String doubt(long healed, boolean isBounded) {
         Trace trace = calm.trace().asFarAsKept();
         // A quiet cluster has no events while its scripts pause.
         long followed = calm.hasRunOutOfTime() && !trace.isCutOff() ? LONGEST.toNanos()
@@ -51,6 +61,11 @@ record ScriptedWork(Run<?> calm) {
             if (!Script.hasEnded(script) && !isBusy) {
                 return "Cannot tell: " + id + " waits for longer than the search can follow, so"
                         + " the rest of its script was not tested; let it wait less.";
+            }
+            if (!Script.hasEnded(script) && !isBounded) {
+                return "Cannot tell: " + id + " was still busy after " + Times.text(calm.end())
+                        + ", so the rest of its script was not tested. Shorten it, or choose the"
+                        + " search's length with .steps(n).";
             }
             var types = new HashSet<String>();
             for (Event send : own) {

@@ -277,6 +277,51 @@ class CannotTellTest {
         }).searchFaults("fine", _ -> true).steps(2_000).orThrow();
     }
 
+    /** Passes a request to the other server, and never retries. */
+    static class Relay extends Node<String> {
+        @Override protected void receive(NodeId from, String word) {
+            switch (word) {
+                case "ask" -> send(NodeId.of(1), "there");
+                case "there" -> send(from, "back");
+                default -> send(NodeId.of(2), "ok");
+            }
+        }
+    }
+
+    @Test void aSearchWhoseGoalIsMetWhileAScriptWaits() {
+        FaultSearch<?> search = cluster(2, Relay::new)
+                .client("patient", c -> c.call(c.node(0), "ask", Duration.ofHours(4)))
+                .searchFaults("fine", _ -> true).steps(2_000);
+        assertRefuses("no answer from n0", search::orThrow);
+        assertEquals(1, search.faults().size());
+        assertRefuses("no answer from n0", search.run()::orThrow);
+        assertRefuses("did not finish its script", retrying(Duration.ofDays(3))::orThrow);
+        retrying(Duration.ofMinutes(1)).orThrow();
+    }
+
+    private static FaultSearch<?> retrying(Duration backoff) {
+        return cluster(2, Relay::new).client("retrier", c -> {
+            while (true) {
+                try {
+                    c.call(c.node(0), "ask", seconds(1));
+                    return;
+                } catch (distsys.model.Client.TimedOut silence) {
+                    c.pause(backoff);
+                }
+            }
+        }).searchFaults("fine", _ -> true).steps(2_000);
+    }
+
+    @Test void aSearchWhoseDefaultStepsEndABusyScript() {
+        assertRefuses("busy was still busy", cluster(2, Idle::new).client("busy", c -> {
+            for (int i = 0; i < 50_000; i++) {
+                c.tell(c.node(0), "work");
+                c.pause(ms(10));
+            }
+            throw new AssertionError("at the very end");
+        }).searchFaults("fine", _ -> true)::orThrow);
+    }
+
     @Test void aTraceOfFewerNodes() {
         Trace two = cluster(2, Idle::new).run().trace();
         assertThrows(IllegalArgumentException.class, () -> cluster(3, Idle::new).replay(two));

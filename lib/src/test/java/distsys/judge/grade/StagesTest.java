@@ -79,6 +79,18 @@ class StagesTest {
                 .map(exercise -> dynamicTest(exercise.id(), () -> checkPoints(exercise)));
     }
 
+    @Test void anEditorsStubCostsAFinishedStageNoPoints() throws IOException {
+        Exercise exercise = Exercises.named("31-belief");
+        String starter = Files.readString(workedSolution(exercise.id(), "suspect"));
+        String edited = starter.replaceAll("\"not written yet[^\"]*\"", "\"TODO\"");
+        assertFalse(edited.equals(starter));
+        Path notebook = Answers.notebook(exercise.id());
+        List<Integer> points = Stream.of(starter, edited).map(code -> Reference.replaced(notebook, exercise.id(), code))
+                .map(type -> Grader.grade(exercise, type, exercise.visible()).points()).toList();
+        assertTrue(points.getFirst() > 0);
+        assertEquals(points.getFirst(), points.getLast());
+    }
+
     private static void checkPoints(Exercise exercise) throws IOException {
         var earned = new HashSet<String>();
         for (Stage stage : Stages.of(exercise)) {

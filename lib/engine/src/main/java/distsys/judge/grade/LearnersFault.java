@@ -85,6 +85,9 @@ public final class LearnersFault extends Error implements Spoken {
             case OutOfMemoryError _ -> new LearnersFault(Reason.ENDLESS, call + " asked for more memory than there is: does something grow without bound?", null);
             case UnsupportedOperationException e when said(e).startsWith("not written yet") || said(e).isEmpty() && isOfCell(e) ->
                     new LearnersFault(Reason.NOT_WRITTEN, call + " is not written yet.", null);
+            // An editor's stub has a message of its own.
+            case UnsupportedOperationException e when isOfCell(e) -> new LearnersFault(Reason.NOT_WRITTEN,
+                    call + " is not written yet: it threw UnsupportedOperationException (" + said(e) + ")" + Blame.line(e) + ".", null);
             case UnsupportedOperationException e when isRefusedChange(e) -> new LearnersFault(Reason.THROWN,
                     call + CHANGES + "."
                             + (Blame.line(e).isEmpty() ? "" : " For a list, use new ArrayList<>(list)" + Blame.line(e) + "."), null);
