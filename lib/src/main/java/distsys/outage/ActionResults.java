@@ -25,6 +25,11 @@ public final class ActionResults {
         failures.putIfAbsent(before.lastKey(), reason);
     }
 
+    /** The latest action has reached the one node that it was meant for. */
+    void carriedOut() {
+        failures.put(before.lastKey(), "");
+    }
+
     /** Why this action was not carried out, as a clause; empty if it was. */
     public String failure(int step) {
         return failures.getOrDefault(step, "");

@@ -121,6 +121,13 @@ public abstract class Service extends Node<Object> {
         tally().actions().failed(name() + " reported “" + line.split(" ", 2)[1] + "”");
     }
 
+    /** For an action that is meant for whichever node has a role: returns {@code hasRole}. If none has it, the action has failed. */
+    protected final boolean answersAs(String role, boolean hasRole) {
+        if (hasRole) tally().actions().carriedOut();
+        else tally().actions().failed("no " + role + " responded");
+        return hasRole;
+    }
+
     /** Adds this node's part, which ends now, to the trace of a request. Trace only a sample of the requests. */
     protected final void span(String request, long began, String text) {
         span(request, began, text, false);

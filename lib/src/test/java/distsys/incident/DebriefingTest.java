@@ -60,5 +60,8 @@ class DebriefingTest {
                         "revoke enactor-1; revoke enactor-2; restart balancers; restart balancers"),
                 "2. revoke enactor-2: failed", "4. restart balancers: failed (no response");
         says(debriefing(COUNTERS, "Sam", "rebuild m4"), "1. rebuild m4: failed");
+        String failovers = "Sam | " + "failover; ".repeat(5) + "failover |";
+        says(Incidents.replay("85-failing-writes", failovers).text(),
+                "failover\n", "failover (failed: no leader responded)");
     }
 }

@@ -229,7 +229,7 @@ final class Server extends Host {
     @Override protected void obey(Action action) {
         super.obey(action);
         if (action.is("rollback", "config")) publishedTimeout = USUAL_TIMEOUT;
-        if (action.is("failover", "") && role == Role.LEADER) stepDown("asked by the operator");
+        if (action.is("failover", "") && answersAs("leader", role == Role.LEADER)) stepDown("asked by the operator");
         if (action.is("add-server", "")) {
             servers++;                                      // the newcomer is still copying data when the shift ends
             if (rank == 0) note("INFO the cluster now has " + servers + " members; the new one is copying data");
