@@ -112,6 +112,8 @@ class MyCount implements MessageCount { public int perAddition() { return n * be
     await run(check);
     await expect(noteOf(check)).toContainText(`“${source.includes('k') ? 'k' : 'below'}” from`);
   }
+  await noteOf(check).getByRole('button', { name: 'Run that cell first' }).click();
+  await expect(check).toContainText('1 of 1 point');
   await write(helper, 'int renamed() { return 4; }');
   await run(check);
   await expect(noteOf(check)).toContainText('“below”, which no cell declares');

@@ -190,7 +190,11 @@ export class LabScreen extends Screen {
       hasClass = names?.length ? names.includes(className) : declares(cell.source, className);
       cell.needed = needed;
       this.checked = this.seen = cell.signature;
-      if (outdatedUse) throw new Error(outdatedUse);
+      if (outdatedUse) {
+        const button = prerequisites.remedyFor(outdatedUse, () => this.check(action));
+        this.complaints = button ? [element('p', { className: 'distsys-note' }, button)] : [];
+        throw new Error(outdatedUse.sentence);
+      }
       const error = isFresh && !errorsOf(cell.widget) ? null : await this.runCell();
       if (error || cell.isStopped) return { error };
     } while (this.isStale);
@@ -213,7 +217,7 @@ export class LabScreen extends Screen {
     const remedy = this.isFromThePaper ? `Close the exercise, and ${verb.toLowerCase()}` : verb;
     this.complaints = [element('p', { className: 'distsys-note' }, `${remedy} the cell with `, failure.link, ' first.'),
       hasFailed ? printed(failure.error) : ''];
-    throw new Error(`Your class needs an earlier cell, which ${hasFailed ? 'failed' : 'has not run'}.`);
+    throw new Error(`Your class needs another cell, which ${hasFailed ? 'failed' : 'has not run'}.`);
   }
 
   async showSolution(stage, compares) {

@@ -17,7 +17,7 @@ function piecesOf(widget) {
   if (/\b(written|answer):/.test(widget.model.getMetadata('tags'))) return [];
   if (widget.model.type === 'markdown') return source.split(/^(?=#{2,4} )/m);
   if (widget.model.getMetadata('jupyter')?.source_hidden || /\b(predict|reveal)\(/.test(source)) return [];
-  return [`<details><summary>A cell of the lesson</summary>\n\n~~~~\n${source}\n~~~~\n</details>`];
+  return [`<details><summary>A cell of this notebook</summary>\n\n~~~~\n${source}\n~~~~\n</details>`];
 }
 
 /** The cell's section, or what follows the first heading after the previous class or check. `cells` is an ExerciseCells. */

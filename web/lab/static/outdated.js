@@ -6,8 +6,9 @@ import { hasWord } from './real-systems.js';
 const declares = (name) => ({ parsed }) => parsed.names.includes(name);
 
 /**
- * A sentence for the learner, or undefined. The `plan` is that of the cell that is about to run,
- * among all `cells`. The kernel's `ledger` and the names of its `code` are as in prerequisites.js.
+ * A `sentence` for the learner, with the `widget` that has to run if there is one; or undefined.
+ * The `plan` is that of the cell that is about to run, among all `cells`. The kernel's `ledger` and
+ * the names of its `code` are as in prerequisites.js.
  */
 export function outdatedUseIn(plan, cells, { ledger, code }) {
   for (const cell of plan.filter(({ isOwn, parsed }) => isOwn && !parsed.isGuessed)) {
@@ -17,12 +18,14 @@ export function outdatedUseIn(plan, cells, { ledger, code }) {
       const isCode = below ? hasCode(below) : code.has(name);
       if (!isCode && !hasWord(cell.source.replaceAll(`${name}(`, ''), name)) continue;
       if (below?.isManual && ledger.runs.get(below)?.source !== below.source) {
-        return `Your code uses “${name}” from a cell further down, which has not run as it now `
-          + 'reads. Run that cell first.';
+        const sentence = `Your code uses “${name}” from a cell further down, which has not run as `
+          + 'it now reads.';
+        return { sentence, widget: below.widget };
       }
       if (ledger.declarers.has(name) && !cells.some(declares(name))) {
-        return `Your code uses “${name}”, which no cell declares any more. Declare it again, or `
-          + 'restart the kernel.';
+        const sentence = `Your code uses “${name}”, which no cell declares any more. Declare it `
+          + 'again, or restart the kernel.';
+        return { sentence };
       }
     }
   }

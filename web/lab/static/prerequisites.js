@@ -1,13 +1,14 @@
 // Before a lesson's cell runs, this runs the cells above it that it needs and that the kernel lacks. It never runs the learner's own
 // statements unasked, nor a cell that has failed. Here a "cell" is a part of one: see parts.js.
 // Like Run All, it sends them all without waiting: after an error, the kernel drops the rest (distsys.kernel.StopOnError).
+import { goTo } from './anchors.js';
 import { Failures } from './failures.js';
 import { outdatedUseIn } from './outdated.js';
 import { hasCode, isOwnCode, partsOf } from './parts.js';
 import { loadPlanner } from './planning.js';
 import { isHidden } from './plumbing.js';
 import { planAroundRealSystems } from './real-systems.js';
-import { RunNotes, statusOf } from './run-notes.js';
+import { RunNotes, remedy, statusOf } from './run-notes.js';
 
 /** In milliseconds. A cell that once took longer is not run again without asking. */
 const LONG = 10_000;
@@ -61,6 +62,12 @@ class Prerequisites {
 
   outdatedUse(target) { return outdatedUseIn(this.analysis.get(target).plan, this.cells, this.sent); }
 
+  /** A button that runs the cell that an outdated use lacks, and then calls `retry`; empty if there is no such cell. */
+  remedyFor({ widget }, retry) {
+    const run = async () => await statusOf(this.run(widget, {})) === 'ok' ? retry() : goTo(this.panel.content, widget.model.id);
+    return widget ? remedy('Run that cell first', run) : '';
+  }
+
   /** Promises the widgets that a cell has `needed`, the `names` that it declares, any `outdatedUse`, and whether it `isFresh`. */
   async inspect(widget) {
     const cell = await this.plan(widget);
@@ -98,9 +105,10 @@ class Prerequisites {
     if (!target || !sessionContext.session?.kernel || !widget.model.sharedModel.getSource().trim()) {
       return { reply: this.execute(widget, sessionContext, metadata) };
     }
+    const again = (more = []) => this.run(widget, {}, { agreed: [...agreed, ...more], isChecked }).catch(console.warn);
     const outdatedUse = (!target.isOwn || CHECK.test(target.source)) && this.outdatedUse(target);
     if (outdatedUse) {
-      this.notes.add(target, `This cell did not run. ${outdatedUse}`).addClass('distsys-held');
+      this.notes.add(target, `This cell did not run. ${outdatedUse.sentence} `, this.remedyFor(outdatedUse, again)).addClass('distsys-held');
       throw this.dropWaiting(widget);
     }
     const sent = [], replies = [], isHeld = (cell) => this.isHeld(cell) && !agreed.includes(cell);
@@ -110,8 +118,7 @@ class Prerequisites {
     if (!needsRoom) this.sent.ledger.forgetOutdated(target, this.analysis, isPassedOver);
 
     const { obstacles, isFree, mayRunWithout } = this.obstaclesTo(target, isHeld);
-    const again = (more) => this.run(widget, {}, { agreed: [...agreed, ...more], isChecked }).catch(console.warn);
-    const remedies = { run: again, skip: (cells) => this.skip(cells) ?? again([]), maySkip: (cells) => !cells.some(hasCode) };
+    const remedies = { run: again, skip: (cells) => this.skip(cells) ?? again(), maySkip: (cells) => !cells.some(hasCode) };
     if (obstacles.length && (isChecked || !mayRunWithout)) {
       this.notes.hold(target, obstacles, this.analysis, remedies);
       throw this.dropWaiting(widget);

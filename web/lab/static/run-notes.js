@@ -29,7 +29,7 @@ const usedAfter = (cell, target, analysis) => {
   const { plan } = analysis.get(target);
   return new Set(plan.slice(plan.indexOf(cell) + 1).flatMap(({ parsed }) => parsed.snippets.flatMap(({ uses }) => uses)));
 };
-const remedy = (label, onclick) => element('button', { className: 'distsys-remedy', onclick }, label);
+export const remedy = (label, onclick) => element('button', { className: 'distsys-remedy', onclick }, label);
 const separated = (items) => items.flatMap((item, at) => [at ? ', ' : '', item]);
 
 /** Names the cells and gives their reason once; empty if there are none. */
