@@ -873,9 +873,9 @@ LoadResult withReads(int percent) { return hasty.rate(200).mix(Math.min(percent,
 withReads(100)          // the percentage of requests that are reads
 
 // %% [markdown]
-// Nothing was ever written, so every read gets error 20, "no such key". A test in which no client reads what another wrote cannot pass,
-// because otherwise a node could pass by storing nothing. These answers are correct, so the verdict is "cannot tell" rather than
-// "not valid". Sometimes it is the test that needs fixing.
+// Nothing was ever written, so every read gets error 20, "no such key". That answers the question, so the read counts as a success. But a
+// test in which no client reads what another wrote cannot pass, because otherwise a node could pass by storing nothing. These answers are
+// correct, so the verdict is "cannot tell" rather than "not valid". Sometimes it is the test that needs fixing.
 
 // %% tags=["check"]
 {

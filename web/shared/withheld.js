@@ -22,6 +22,8 @@ document.head.append(element('style', {}, CSS));
 const hasFailed = ({ outputs }) =>
   Array.from({ length: outputs.length }, (_, at) => outputs.get(at).type).includes('error');
 
+const squeezed = source => source.replace(/\s+/g, '');
+
 /** Hides a notebook's saved outputs until it is known which of them are answers. */
 export function hideOutputsUntil({ content }, known) {
   content.addClass(UNKNOWN);
@@ -37,6 +39,8 @@ export class Withheld {
    */
   constructor({ content, model }, built, guesses) {
     Object.assign(this, { notebook: content, built, guesses });
+    this.spoilers = built.filter(one => one.withholds.length)
+      .map(({ source, withholds }) => ({ code: squeezed(source), withholds }));
     model.contentChanged.connect(() => this.update());
     content.node.addEventListener('click', ({ target }) => this.#hearClick(target), true);
   }
@@ -49,8 +53,17 @@ export class Withheld {
     return (same.length ? same : this.built).find(one => one.id === model.id) ?? same[0];
   }
 
+  /** Splitting or merging gives a cell a new id, but keeps the code that shows the result. */
+  #spoilersIn({ model }) {
+    const code = model?.type === 'code' && squeezed(model.sharedModel.getSource());
+    if (!code) return [];
+    return this.spoilers.filter(one => code.includes(one.code) || one.code.endsWith(code));
+  }
+
   #openFor(widget) {
-    return this.#originalOf(widget)?.withholds.filter(key => this.guesses.isOpen(key)) ?? [];
+    const original = this.#originalOf(widget);
+    return (original ? [original] : this.#spoilersIn(widget)).flatMap(one => one.withholds)
+      .filter(key => this.guesses.isOpen(key));
   }
 
   peekAt(widget) { this.#openFor(widget).forEach(key => this.guesses.peek(key)); }

@@ -93,6 +93,38 @@ test('own statements run only when asked, but own code is used', async ({ page, 
   });
 });
 
+test('a stopped cell stays stopped after a reload', async ({ page, lab }) => {
+  const given = cellsOf(['int stuck = 0; System.out.println("looping"); while (true) {}',
+    'stuck + 41'], 'given');
+  lab.write(PATH, { ...lesson, cells: [lesson.cells[1], ...given] });
+  await lab.addToLesson(given);
+  await lab.open(PATH);
+  const [loop, later] = [1, 2].map((at) => notebookCell(page, at));
+  await run(loop);
+  await expect(outputOf(loop)).toContainText('looping');
+  await lab.menu('Kernel', 'Interrupt Kernel');
+  await expect(loop.locator('.jp-InputPrompt')).not.toHaveText('[*]:');
+  await lab.save(PATH);
+  await lab.open(PATH);
+  await run(later);
+  await expect(noteOf(later)).toContainText('which failed or was stopped');
+});
+
+test('a moved or split cell keeps its hidden helper and its secret', async ({ page, lab }) => {
+  const drawing = lesson.cells.find(({ source }) => source.includes('class Sleepy'));
+  const asked = lesson.cells.find(({ source }) => source.startsWith('predict('));
+  const helper = lesson.cells.find(({ source }) => source.includes('class Caller'));
+  const user = lesson.cells.find(({ source }) => source.startsWith('var cut ='));
+  const [merged] = cellsOf([drawing.source.replace(/\n(?=.*$)/, '\n\n')], 'merged');
+  lab.write(PATH, { ...lesson, cells: [lesson.cells[1], asked, merged, user, helper] });
+  await lab.open(PATH);
+  for (const cell of [2, 3].map((at) => notebookCell(page, at))) {
+    await run(cell);
+    await expect(outputOf(cell).locator('svg, img').first()).toBeAttached();
+    await expect(cell.getByText('would give away the answer')).toBeVisible();
+  }
+});
+
 test('a check follows a helper below it, and misses one that is gone', async ({ page, lab }) => {
   const own = cellsOf(['int n = 0;', `int n = 1;
 class MyCount implements MessageCount { public int perAddition() { return n * below(); } }`,
@@ -117,6 +149,30 @@ class MyCount implements MessageCount { public int perAddition() { return n * be
   await write(helper, 'int renamed() { return 4; }');
   await run(check);
   await expect(noteOf(check)).toContainText('“below”, which no cell declares');
+});
+
+test('the panel uses a helper as it now reads, not as it last ran', async ({ page, lab }) => {
+  const first = lesson.cells.findIndex(({ source }) => /^class MyCount/m.test(source));
+  const helperOf = (count) => `int below() { return ${count}; }`;
+  const source = `class MyCount implements MessageCount {
+    public int perAddition() { return below(); } }`;
+  const cells = [lesson.cells[1], { ...lesson.cells[first], source },
+    ...cellsOf([helperOf(9)], 'own'), lesson.cells[first + 1]];
+  lab.write(PATH, { ...lesson, cells });
+  await lab.open(PATH);
+  const [answer, helper] = [1, 2].map((at) => notebookCell(page, at));
+  const panel = page.locator('.distsys-exercise');
+  const check = () => panel.getByRole('button', { name: /^Check/ }).click();
+  await answer.getByRole('button', { name: 'Open the exercise' }).click();
+  await check();
+  await expect(panel.locator('.ex-verdict')).toHaveAttribute('data-state', 'failed');
+  await write(helper, `${helperOf(4)}\n"it has " + "run"`);
+  await run(helper);
+  await expect(outputOf(helper)).toContainText('it has run');
+  await write(helper, helperOf(9));
+  await check();
+  await expect(panel.getByRole('button', { name: /^Check/ })).toBeEnabled();
+  await expect(panel.locator('.ex-verdict')).toHaveAttribute('data-state', 'failed');
 });
 
 test('Run All gives away no open guess, and a peek is no first try', async ({ page, lab }) => {

@@ -9,18 +9,20 @@ export const hasCode = (part) =>
   part.isOwn && part.parsed.snippets.some(({ declares }) => declares.length);
 export const usesOf = ({ parsed }) => parsed.snippets.flatMap(({ uses }) => uses);
 
+/** A learner cannot see that they have moved one of the lesson's cells above a hidden one. */
+const isPassed = (helper, part) => Boolean(helper.original?.role) && helper.rank < part.rank;
+
 /** JShell lets code use a helper that stands below it, so a copy of that helper comes first. */
 function withHelpersFirst(parts) {
   const all = [], declared = new Set();
   function add(part) {
     for (const name of part.parsed.names) declared.add(name);
-    for (const name of part.isOwn ? usesOf(part) : []) {
-      const helper = !declared.has(name)
-        && parts.find((one) => isOwnCode(one) && one.parsed.names.includes(name));
+    const helpers = parts.filter((one) => part.isOwn ? isOwnCode(one) : isPassed(one, part));
+    for (const name of usesOf(part)) {
+      const helper = !declared.has(name) && helpers.find((one) => one.parsed.names.includes(name));
       if (!helper) continue;
-      if (!copies.has(helper)) copies.set(helper, { isOwn: true, isQuiet: true });
-      const { widget, source, parsed } = helper;
-      add(Object.assign(copies.get(helper), { widget, source, parsed }));
+      if (!copies.has(helper)) copies.set(helper, {});
+      add(Object.assign(copies.get(helper), helper, { isQuiet: true, isAdded: false }));
     }
     all.push(part);
   }
@@ -44,7 +46,7 @@ export function partsOf(notebook, built, { divided, parse }) {
     Object.assign(first, { widget, source: code, parsed: isDivided && parse(code), isQuiet: true });
     Object.assign(last, cell, {
       source, parsed: parse(source), isAdded, isOwn: !original, isManual: Boolean(statements),
-      declarations: isDivided ? first : null,
+      declarations: isDivided ? first : null, original, rank: built.indexOf(original),
       // The learner has not asked to see the answer to a prediction.
       isQuiet: Boolean(original?.isAnswer) && !widget.model.outputs.length,
     });

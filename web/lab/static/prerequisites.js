@@ -24,7 +24,7 @@ const ROOM = /\.dashboard\(\)/;
  * their `code`, those that are `pending`, and the cells that the learner has `skipped`, each with its source at that time.
  */
 const sentTo = new WeakMap();
-const failures = new Failures();
+const failures = new Failures('distsys failures');
 
 const isCostly = (cell) => cell.wasSlow || cell.isLive || REAL_LIBRARY.test(cell.source);
 
@@ -76,7 +76,9 @@ class Prerequisites {
     return {
       needed: [...needed].filter((one) => one !== widget), names: own.flatMap((one) => one.parsed.names),
       outdatedUse: this.outdatedUse(cell),
-      isFresh: widget.model.executionState !== 'running' && own.every((one) => this.sent.ledger.isFresh(one, this.analysis)),
+      // Another cell may have replaced a helper since.
+      isFresh: widget.model.executionState !== 'running' && own.every((one) => this.sent.ledger.isFresh(one, this.analysis))
+        && !this.missing(cell).length,
     };
   }
 
