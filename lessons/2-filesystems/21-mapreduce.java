@@ -270,10 +270,10 @@ reveal(question, extra < 0.01 * needed ? "less than 1 %" : extra < 0.25 * needed
 // Only the straggler's task was late enough to be repeated, and that one extra execution saves about a third of the time. You can find it
 // below the violet row: it is the blue bar that ends last.
 //
-// <!-- end of reveal -->
-//
 // Google's master simply backs up all the tasks that are still running near the end. Since few remain by then, this costs only a few
 // percent of a job's resources.
+//
+// <!-- end of reveal -->
 //
 // Does a backup task always help? Suppose that we count the words in English books. Every pair for "the" goes to the same reduce task, so
 // that task is far larger than the others, and it is just as large on a second machine. This imbalance is called **data skew**, and one

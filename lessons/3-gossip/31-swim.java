@@ -105,11 +105,11 @@ reveal(big, closestOption(times[times.length - 1]))
 // %% [markdown]
 // The size of the cluster makes almost no difference.
 //
-// <!-- end of reveal -->
-//
 // To see why, look at it from the crashed node's side. In a larger cluster, each of the others is less likely to pick it, but there are
 // more of them: 9,999 nodes, each with a chance of 1 in 9,999, still send it one ping a second on average. So it takes about a second until
 // the crashed node is pinged, and another until the sender gives up.
+//
+// <!-- end of reveal -->
 //
 // At that point only one node knows of the crash, but it can tell the others. This is SWIM's main idea. Heartbeats are expensive because
 // they make *every* node discover each crash for itself, whereas SWIM treats noticing and telling as separate jobs. We begin with noticing.

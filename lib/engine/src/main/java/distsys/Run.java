@@ -663,8 +663,8 @@ public final class Run<N extends Node<?>> implements Shown {
         String missed = reservations.areExcused ? "" : new MissedFaults().add(this).doubt();
         if (!missed.isEmpty()) return missed;
         if (!hasEndedUnasked()) return escapes.doubt();
-        return String.format(Locale.ROOT, "Cannot tell: the run was cut short at %s, by the default budget of %,d events. End it earlier "
-                + "with until(…), or allow more with events(n).", Times.text(outcome.end()), settings.events());
+        return String.format(Locale.ROOT, "Cannot tell: the run was cut short at %s, by the default budget of %,d events. End it earlier, "
+                + "with run(time) or until(…), or allow more with events(n).", Times.text(outcome.end()), settings.events());
     }
 
     /** When it ended, in nanoseconds, even if its trace was cut off. */
