@@ -28,6 +28,12 @@ export function notebookOf(model) {
   return { ...notebook, cells };
 }
 
+/**
+ * Undo must take back only what was done in this tab: `transact` in src/ydocument.ts of
+ * @jupyter/ydoc. Each change needs its own transaction, since `cells` follows only after that.
+ */
+const quietly = (shared, change) => shared.transact(change, false);
+
 /** Replaces only the part that differs, in whole characters, so that the cursor keeps its place. */
 function showSource(cell, source) {
   const [old, now] = [[...cell.getSource()], [...source]], most = Math.min(old.length, now.length);
@@ -39,20 +45,34 @@ function showSource(cell, source) {
   cell.updateSource(offsetOf(start), offsetOf(old.length - end), inserted);
 }
 
-/** Touches only the cells that differ. */
+/** A move makes a new object, whose editor has neither the focus nor the cursor. */
+function move(shared, from, to) {
+  const id = idsOf(shared)[from];
+  quietly(shared, () => shared.moveCell(from, to));
+  ids.set(shared.getCell(to), id);
+}
+
+function focusedIn(shared) {
+  const index = document.activeElement?.closest('.jp-Cell')?.dataset.windowedListIndex;
+  return shared.cells[index];
+}
+
+/** Touches only the cells that differ. The one that has the focus stays, and others pass it. */
 export function showCells(shared, cells) {
-  const wanted = new Map(cells.map(cell => [cell.id, cell]));
+  const wanted = new Map(cells.map(cell => [cell.id, cell])), focused = focusedIn(shared);
   for (const [index, id] of [...idsOf(shared).entries()].reverse()) {
-    if (wanted.get(id)?.cell_type !== shared.getCell(index).cell_type) shared.deleteCell(index);
+    if (wanted.get(id)?.cell_type === shared.getCell(index).cell_type) continue;
+    quietly(shared, () => shared.deleteCell(index));
   }
   for (const [index, cell] of cells.entries()) {
     const at = ids.get(shared.getCell(index)) === cell.id ? index : idsOf(shared).indexOf(cell.id);
-    if (at < 0) shared.insertCell(index, cell);
-    else if (at !== index) shared.moveCell(at, index);
+    if (at < 0) quietly(shared, () => shared.insertCell(index, cell));
+    else if (shared.getCell(at) !== focused && at !== index) move(shared, at, index);
+    else for (let passed = index; passed < at; passed++) move(shared, index, at);
     const own = shared.getCell(index);
-    ids.set(own, cell.id); // a move makes a new object
+    ids.set(own, cell.id);
     if (says(own) === says(cell)) continue;
-    showSource(own, text(cell));
+    quietly(shared, () => showSource(own, text(cell)));
     own.setOutputs?.(cell.outputs ?? []);
   }
 }

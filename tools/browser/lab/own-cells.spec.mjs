@@ -173,6 +173,47 @@ test('the panel uses a helper as it now reads, not as it last ran', async ({ pag
   await check();
   await expect(panel.getByRole('button', { name: /^Check/ })).toBeEnabled();
   await expect(panel.locator('.ex-verdict')).toHaveAttribute('data-state', 'failed');
+
+  await test.step('nor does it use an overload from a deleted cell', async () => {
+    await write(answer, source.replace('below()', 'below(1)'));
+    await write(helper, 'int below(long n) { return 9; }');
+    await helper.focus();
+    await page.keyboard.press('b');
+    const overload = notebookCell(page, 3);
+    await write(overload, 'int below(int n) { return 4; }');
+    await check();
+    await expect(panel.locator('.ex-verdict')).toHaveAttribute('data-state', 'passed');
+    await overload.focus();
+    await page.keyboard.type('dd');
+    await check();
+    await expect(panel.locator('.ex-verdict')).toContainText('a cell that you have deleted');
+  });
+});
+
+test('another tab’s changes take neither the cursor nor the undo key', async ({ page, lab }) => {
+  const [first, mine, deleted, theirs] =
+    cellsOf(['// 1', '// mine', '// gone', '// theirs'], 'own');
+  const arrive = async (...cells) => {
+    lab.write(PATH, { ...lesson, cells: [lesson.cells[1], ...cells] });
+    await page.evaluate(() => dispatchEvent(new Event('focus')));
+  };
+  const sources = page.locator('.jp-Cell .cm-content', { hasText: /^\/\// });
+  await arrive(first, mine, deleted);
+  await lab.showWithoutKernel(PATH);
+  await notebookCell(page, 3).focus();
+  await page.keyboard.type('dd');
+  await expect(sources).toHaveCount(2);
+  await lab.save(PATH);
+  await notebookCell(page, 2).locator('.cm-content').press('ControlOrMeta+End');
+  await arrive(mine, first, theirs);
+  await expect(sources).toHaveText(['// mine', '// 1', '// theirs']);
+  await page.keyboard.type('!');
+  await page.keyboard.press('Escape');
+  await expect(notebookCell(page, 1)).toBeFocused();
+  await page.keyboard.press('z');
+  await expect(sources).toHaveCount(4);
+  expect(await sources.allTextContents())
+    .toEqual(expect.arrayContaining(['// mine!', '// theirs']));
 });
 
 test('Run All gives away no open guess, and a peek is no first try', async ({ page, lab }) => {

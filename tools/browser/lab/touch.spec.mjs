@@ -18,6 +18,7 @@ test('outputs reach the kernel, and say what to do once it has forgotten them', 
     await choose(card, /img/);
     await press(card, 'Lose it');
     await expect(card).toContainText('Run the cell again');
+    await expect(card).toContainText('To change this run, run this cell.');
   });
 
   await test.step('the next day', async () => {

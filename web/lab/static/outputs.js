@@ -68,7 +68,11 @@ export function connectOutputs(tracker, actions) {
       run().finally(() => cell.node.contains(element) && beingReplaced.delete(element)); // the run may have been canceled
     };
     // A knob that comes to life uses up the slider's remembered position, which is meant for its replacement.
-    const ask = (question) => send(panel, question).then((answer) => beingReplaced.has(element) ? UNKNOWN : answer);
+    const ask = async (question) => {
+      const answer = await send(panel, question);
+      if (answer === UNKNOWN) invite(); // the kernel may have been restarted
+      return beingReplaced.has(element) ? UNKNOWN : answer;
+    };
     const hasSlider = offerSlider(element, cell.model, wake);
     // A reader may not see the cell's code, and need not wait for Java to find out that this is only a preview.
     const invite = () => note(element, action && !hasSlider && (panel.content.hasClass('distsys-reading')

@@ -19,10 +19,12 @@ function withHelpersFirst(parts) {
     for (const name of part.parsed.names) declared.add(name);
     const helpers = parts.filter((one) => part.isOwn ? isOwnCode(one) : isPassed(one, part));
     for (const name of usesOf(part)) {
-      const helper = !declared.has(name) && helpers.find((one) => one.parsed.names.includes(name));
-      if (!helper) continue;
-      if (!copies.has(helper)) copies.set(helper, {});
-      add(Object.assign(copies.get(helper), helper, { isQuiet: true, isAdded: false }));
+      if (declared.has(name)) continue;
+      for (const helper of helpers.filter((one) => one.parsed.names.includes(name))) {
+        if (!copies.has(helper)) copies.set(helper, {});
+        const copy = Object.assign(copies.get(helper), helper, { isQuiet: true, isAdded: false });
+        if (!all.includes(copy)) add(copy);
+      }
     }
     all.push(part);
   }

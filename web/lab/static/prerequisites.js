@@ -20,8 +20,9 @@ const CHECK = /^\s*(?:grade|submit)\([^;]*\);?\s*(?:\/\/.*\s*)?$/;
 const ROOM = /\.dashboard\(\)/;
 
 /**
- * By session, which all views of a notebook share: the `ledger` of the cells that its kernel has been sent, their `imports`, the names of
- * their `code`, those that are `pending`, and the cells that the learner has `skipped`, each with its source at that time.
+ * By session, which all views of a notebook share: the `ledger` of the cells that its kernel has been sent, their `imports`, their
+ * `code` (by name and signature, the id of the cell), those that are `pending`, and the cells that the learner has `skipped`, each with
+ * its source at that time.
  */
 const sentTo = new WeakMap();
 const failures = new Failures('distsys failures');
@@ -91,7 +92,7 @@ class Prerequisites {
     if (known.length !== this.cells.length || !this.cells.every(isKnown)) this.analysis = planner.analyze(this.cells);
     if (!this.sent) {
       sentTo.set(this.panel.sessionContext,
-        { ledger: new planner.Ledger(), imports: new Set(), code: new Set(), pending: [], skipped: new Map() });
+        { ledger: new planner.Ledger(), imports: new Set(), code: new Map(), pending: [], skipped: new Map() });
     }
     return this.cells.findLast((one) => one.widget === widget);
   }
@@ -220,7 +221,9 @@ class Prerequisites {
     for (const part of parts) {
       sent.ledger.begin(part, analysis)();
       sent.skipped.delete(part);
-      for (const name of part.parsed.snippets.flatMap(({ declares }) => declares)) sent.code.add(name);
+      for (const { declares: [name], signature } of part.parsed.snippets.filter(({ declares }) => declares.length)) {
+        sent.code.set(name, new Map(sent.code.get(name)).set(signature, part.widget.model.id));
+      }
       failures.forget(part);
     }
     const runs = parts.map((part) => sent.ledger.runs.get(part)), request = { fail: failures.begin(cell, analysis) };

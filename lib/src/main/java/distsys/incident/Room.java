@@ -128,8 +128,10 @@ public final class Room implements Shown {
 
     /** The cluster view of the seconds around the trigger. It opens after the diagnosis. */
     public Shown view() {
-        int from = Math.max(0, scenario.culprit(seed).second() - 1);
-        return view(from, from + GLIMPSE);
+        return afterDiagnosis("The cluster view", () -> {
+            int from = Math.max(0, scenario.culprit(seed).second() - 1);
+            return view(from, from + GLIMPSE);
+        });
     }
 
     /** The same between two seconds of the shift. */
@@ -153,6 +155,10 @@ public final class Room implements Shown {
     }
 
     private Shown afterDiagnosis(String what, Supplier<Shown> opened) {
+        // A new kernel has a new room, which no pager has told whose it is.
+        List<Shift> ended = isPaging ? journal.all(briefing).stream().filter(Shift::isDiagnosed).toList() : List.of();
+        if (ended.size() > 1) return new Sentence("Several shifts have ended here, so first choose one at the pager.");
+        if (ended.size() == 1) switchTo(ended.getFirst().name());
         return shift().isDiagnosed() ? opened.get() : new Sentence(what + " opens when you have submitted your diagnosis.");
     }
 

@@ -74,6 +74,17 @@ class RoomTest {
         assertEquals("Bob |  |", new Room(EXERCISE, "Bob", Progress.at(desk)).record());
     }
 
+    @Test @DisplayName("debriefs the shift that ended in another kernel, though its cell names no one")
+    void debriefsLater() {
+        // Only the learner's own progress has a pager. No other test ends a shift of this incident there.
+        var exercise = (OnCall<?>) Exercises.named("87-errors-in-waves");
+        var played = new Room(exercise, "Ada", Progress.here());
+        assertEquals("", played.submit(exercise.scenario().culprit(0).diagnosis()));
+        assertEquals(played.view().text(), new Room(exercise, "", Progress.here()).view().text());
+        assertEquals("", new Room(exercise, "Bob", Progress.here()).submit(exercise.scenario().culprit(0).diagnosis()));
+        assertTrue(new Room(exercise, "", Progress.here()).debrief().text().startsWith("Several shifts"));
+    }
+
     @Test @DisplayName("shows no one's charts before it has a name")
     void pager() {
         assertFalse(Incidents.incident("80").html().contains("<img"));
