@@ -4,7 +4,7 @@ from collections.abc import Mapping
 
 # On two cores these may add up to at most 5 and 35 minutes. Beyond that, take from one part what you give to another.
 QUICK = {"lint": 30, "library": 410, "tools": 120, "assignments": 15, "lessons": 25}
-CI = {"lint": 125, "library": 850, "tools": 540, "assignments": 25, "lessons": 870, "grading": 520, "wild": 50, "browser": 1020}
+CI = {"lint": 115, "library": 880, "tools": 610, "assignments": 20, "lessons": 790, "grading": 500, "wild": 15, "browser": 1200}
 
 
 def scaled(budgets: Mapping[str, float], slowness: float) -> dict[str, float]:

@@ -111,7 +111,8 @@ class Prerequisites {
     const again = (more = []) => this.run(widget, {}, { agreed: [...agreed, ...more], isChecked }).catch(console.warn);
     const outdatedUse = (!target.isOwn || CHECK.test(target.source)) && this.outdatedUse(target);
     if (outdatedUse) {
-      this.notes.add(target, `This cell did not run. ${outdatedUse.sentence} `, this.remedyFor(outdatedUse, again)).addClass('distsys-held');
+      const note = this.notes.add(target, `This cell did not run. ${outdatedUse.sentence} `, this.remedyFor(outdatedUse, again));
+      note.addClass('distsys-held');
       throw this.dropWaiting(widget);
     }
     const sent = [], replies = [], isHeld = (cell) => this.isHeld(cell) && !agreed.includes(cell);
