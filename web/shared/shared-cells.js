@@ -2,9 +2,22 @@
 import { says, text } from './cell-text.js';
 
 const ids = new WeakMap();
+/** The notebooks that are watched, and the cells that this tab has added to them or moved. */
+const watched = new WeakSet(), madeHere = new WeakSet();
+let isQuiet = false;
+
+function watch(shared) {
+  if (watched.has(shared)) return;
+  watched.add(shared);
+  shared.changed.connect((_, { cellsChange = [] }) => {
+    const added = isQuiet ? [] : cellsChange.flatMap(({ insert }) => insert ?? []);
+    for (const cell of added) madeHere.add(cell);
+  });
+}
 
 /** Cut, undo and paste leave two cells with one id. The newer gets another, here and when saved. */
 function idsOf(shared) {
+  watch(shared);
   const taken = new Set(shared.cells.map(cell => ids.get(cell)));
   return shared.cells.map(cell => {
     for (let number = 0; !ids.has(cell); number++) {
@@ -32,7 +45,14 @@ export function notebookOf(model) {
  * Undo must take back only what was done in this tab: `transact` in src/ydocument.ts of
  * @jupyter/ydoc. Each change needs its own transaction, since `cells` follows only after that.
  */
-const quietly = (shared, change) => shared.transact(change, false);
+function quietly(shared, change) {
+  isQuiet = true;
+  try {
+    shared.transact(change, false);
+  } finally {
+    isQuiet = false;
+  }
+}
 
 /** Replaces only the part that differs, in whole characters, so that the cursor keeps its place. */
 function showSource(cell, source) {
@@ -72,6 +92,8 @@ export function showCells(shared, cells) {
     const own = shared.getCell(index);
     ids.set(own, cell.id);
     if (says(own) === says(cell)) continue;
+    // Undo would take such a cell away again, and the other tab's text with it.
+    if (madeHere.has(own)) shared.clearUndoHistory();
     quietly(shared, () => showSource(own, text(cell)));
     own.setOutputs?.(cell.outputs ?? []);
   }

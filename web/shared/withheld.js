@@ -40,7 +40,9 @@ export class Withheld {
   constructor({ content, model }, built, guesses) {
     Object.assign(this, { notebook: content, built, guesses });
     this.spoilers = built.filter(one => one.withholds.length)
-      .map(({ source, withholds }) => ({ code: squeezed(source), withholds }));
+      .map(({ source, withholds }) => ({
+        code: squeezed(source), lastLine: squeezed(source.trim().split('\n').at(-1)), withholds,
+      }));
     model.contentChanged.connect(() => this.update());
     content.node.addEventListener('click', ({ target }) => this.#hearClick(target), true);
   }
@@ -57,7 +59,8 @@ export class Withheld {
   #spoilersIn({ model }) {
     const code = model?.type === 'code' && squeezed(model.sharedModel.getSource());
     if (!code) return [];
-    return this.spoilers.filter(one => code.includes(one.code) || one.code.endsWith(code));
+    return this.spoilers.filter(one => code.includes(one.code)
+      || one.code.endsWith(code) && code.endsWith(one.lastLine));
   }
 
   #openFor(widget) {

@@ -186,7 +186,8 @@ test('the panel uses a helper as it now reads, not as it last ran', async ({ pag
     await overload.focus();
     await page.keyboard.type('dd');
     await check();
-    await expect(panel.locator('.ex-verdict')).toContainText('a cell that you have deleted');
+    await expect(panel.locator('.ex-verdict')).toHaveAttribute('data-state', 'failed');
+    await expect(panel.last()).toContainText('0 of 1 point');
   });
 });
 
@@ -198,12 +199,15 @@ test('another tab’s changes take neither the cursor nor the undo key', async (
     await page.evaluate(() => dispatchEvent(new Event('focus')));
   };
   const sources = page.locator('.jp-Cell .cm-content', { hasText: /^\/\// });
+  /** Saving by hand too could overwrite what arrives next. */
+  const savedAs = (...texts) => page.waitForResponse((response) => {
+    const file = response.request().method() === 'PUT' && response.request().postDataJSON();
+    return file?.content?.cells?.slice(1).map(({ source }) => source).join() === texts.join();
+  });
   await arrive(first, mine, deleted);
   await lab.showWithoutKernel(PATH);
   await notebookCell(page, 3).focus();
-  await page.keyboard.type('dd');
-  await expect(sources).toHaveCount(2);
-  await lab.save(PATH);
+  await Promise.all([savedAs('// 1', '// mine'), page.keyboard.type('dd')]);
   await notebookCell(page, 2).locator('.cm-content').press('ControlOrMeta+End');
   await arrive(mine, first, theirs);
   await expect(sources).toHaveText(['// mine', '// 1', '// theirs']);
@@ -211,9 +215,19 @@ test('another tab’s changes take neither the cursor nor the undo key', async (
   await page.keyboard.press('Escape');
   await expect(notebookCell(page, 1)).toBeFocused();
   await page.keyboard.press('z');
-  await expect(sources).toHaveCount(4);
-  expect(await sources.allTextContents())
-    .toEqual(expect.arrayContaining(['// mine!', '// theirs']));
+  await expect(sources).toHaveText(['// mine!', '// 1', '// theirs', '// gone']);
+
+  await test.step('undoing a move would bring back the cell without their text', async () => {
+    await notebookCell(page, 1).focus();
+    await Promise.all([savedAs('// 1', '// mine!', '// theirs', '// gone'),
+      page.keyboard.press('Control+Shift+ArrowDown')]);
+    await arrive(first, { ...mine, source: '// ours' }, theirs, deleted);
+    await expect(sources.getByText('// ours')).toBeVisible();
+    await notebookCell(page, 1).focus();
+    await page.keyboard.type('zb');
+    await expect(page.locator('.jp-Cell')).toHaveCount(6);
+    await expect(sources.getByText('// ours')).toBeVisible();
+  });
 });
 
 test('Run All gives away no open guess, and a peek is no first try', async ({ page, lab }) => {

@@ -198,6 +198,7 @@ export class LabScreen extends Screen {
       const error = isFresh && !errorsOf(cell.widget) ? null : await this.runCell();
       if (error || cell.isStopped) return { error };
     } while (this.isStale);
+    await prerequisites.dropOldOverloads(cell.widget);
     // Otherwise the kernel would check the class that had this name before.
     if (!hasClass) throw new Error(`This cell has no class \`${className}\`. Give your class that name.`);
     this.status.textContent = action === 'submit' ? 'Running the submission check…' : 'Checking…';

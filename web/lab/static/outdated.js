@@ -5,28 +5,22 @@ import { hasWord } from './real-systems.js';
 
 const declares = (name) => ({ parsed }) => parsed.names.includes(name);
 
-/** The kernel itself drops an overload that an edit has replaced: distsys.kernel.Overloads. */
-function hasDeletedOverload(name, cells, code) {
-  const isDeclared = (signature) => cells.some(({ parsed }) => parsed.snippets
-    .some((one) => one.declares.includes(name) && one.signature === signature));
-  return [...code.get(name) ?? []].some(([signature, id]) =>
-    !cells.some(({ widget }) => widget.model.id === id) && !isDeclared(signature));
+/** By the name of each method that the learner's part of a `plan` declares, all code that does. */
+export function ownMethodsIn(plan, cells) {
+  const names = plan.filter(({ isOwn, parsed }) => isOwn && !parsed.isGuessed)
+    .flatMap(({ parsed }) => parsed.snippets.filter(({ isType }) => !isType))
+    .flatMap((snippet) => snippet.declares);
+  return Object.fromEntries(names.map((name) =>
+    [name, cells.filter(declares(name)).map(({ source }) => `\n${source}`).join('')]));
 }
 
 /**
  * A `sentence` for the learner, with the `widget` that has to run if there is one; or undefined.
  * The `plan` is that of the cell that is about to run, among all `cells`. The kernel's `ledger` and
- * its `code` are as in prerequisites.js.
+ * the names of its `code` are as in prerequisites.js.
  */
 export function outdatedUseIn(plan, cells, { ledger, code }) {
   for (const cell of plan.filter(({ isOwn, parsed }) => isOwn && !parsed.isGuessed)) {
-    const overloaded = usesOf(cell)
-      .find((name) => plan.some(declares(name)) && hasDeletedOverload(name, cells, code));
-    if (overloaded) {
-      const sentence = `Your code may call a version of “${overloaded}” from a cell that you have `
-        + 'deleted. Restart the kernel to get rid of it.';
-      return { sentence };
-    }
     for (const name of usesOf(cell).filter((one) => !plan.some(declares(one)))) {
       const below = cells.find((one) => one.isOwn && declares(name)(one));
       // A call may be to an inherited method, which a variable of that name does not hide.

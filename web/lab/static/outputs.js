@@ -70,7 +70,10 @@ export function connectOutputs(tracker, actions) {
     // A knob that comes to life uses up the slider's remembered position, which is meant for its replacement.
     const ask = async (question) => {
       const answer = await send(panel, question);
-      if (answer === UNKNOWN) invite(); // the kernel may have been restarted
+      if (answer === UNKNOWN && element.isLive) { // the kernel has been restarted
+        invite();
+        element.querySelector(':scope > .ds-idle')?.scrollIntoView({ block: 'nearest' });
+      }
       return beingReplaced.has(element) ? UNKNOWN : answer;
     };
     const hasSlider = offerSlider(element, cell.model, wake);

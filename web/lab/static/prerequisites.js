@@ -3,7 +3,7 @@
 // Like Run All, it sends them all without waiting: after an error, the kernel drops the rest (distsys.kernel.StopOnError).
 import { goTo } from './anchors.js';
 import { Failures } from './failures.js';
-import { outdatedUseIn } from './outdated.js';
+import { outdatedUseIn, ownMethodsIn } from './outdated.js';
 import { hasCode, isOwnCode, partsOf } from './parts.js';
 import { loadPlanner } from './planning.js';
 import { isHidden } from './plumbing.js';
@@ -20,9 +20,8 @@ const CHECK = /^\s*(?:grade|submit)\([^;]*\);?\s*(?:\/\/.*\s*)?$/;
 const ROOM = /\.dashboard\(\)/;
 
 /**
- * By session, which all views of a notebook share: the `ledger` of the cells that its kernel has been sent, their `imports`, their
- * `code` (by name and signature, the id of the cell), those that are `pending`, and the cells that the learner has `skipped`, each with
- * its source at that time.
+ * By session, which all views of a notebook share: the `ledger` of the cells that its kernel has been sent, their `imports`, the names of
+ * their `code`, those that are `pending`, and the cells that the learner has `skipped`, each with its source at that time.
  */
 const sentTo = new WeakMap();
 const failures = new Failures('distsys failures');
@@ -63,6 +62,13 @@ class Prerequisites {
 
   outdatedUse(target) { return outdatedUseIn(this.analysis.get(target).plan, this.cells, this.sent); }
 
+  /** Has the kernel drop the overloads of the learner's methods that no cell has any more: distsys.kernel.Overloads. */
+  dropOldOverloads(widget) {
+    const target = this.cells?.findLast((one) => one.widget === widget);
+    const methods = target ? ownMethodsIn(this.analysis.get(target).plan, this.cells) : {};
+    return Object.keys(methods).length ? statusOf(this.request(';', false, { methods })) : undefined;
+  }
+
   /** A button that runs the cell that an outdated use lacks, and then calls `retry`; empty if there is no such cell. */
   remedyFor({ widget }, retry) {
     const run = async () => await statusOf(this.run(widget, {})) === 'ok' ? retry() : goTo(this.panel.content, widget.model.id);
@@ -92,7 +98,7 @@ class Prerequisites {
     if (known.length !== this.cells.length || !this.cells.every(isKnown)) this.analysis = planner.analyze(this.cells);
     if (!this.sent) {
       sentTo.set(this.panel.sessionContext,
-        { ledger: new planner.Ledger(), imports: new Set(), code: new Map(), pending: [], skipped: new Map() });
+        { ledger: new planner.Ledger(), imports: new Set(), code: new Set(), pending: [], skipped: new Map() });
     }
     return this.cells.findLast((one) => one.widget === widget);
   }
@@ -109,7 +115,7 @@ class Prerequisites {
       return { reply: this.execute(widget, sessionContext, metadata) };
     }
     const again = (more = []) => this.run(widget, {}, { agreed: [...agreed, ...more], isChecked }).catch(console.warn);
-    const outdatedUse = (!target.isOwn || CHECK.test(target.source)) && this.outdatedUse(target);
+    const isOurs = !target.isOwn || CHECK.test(target.source), outdatedUse = isOurs && this.outdatedUse(target);
     if (outdatedUse) {
       const note = this.notes.add(target, `This cell did not run. ${outdatedUse.sentence} `, this.remedyFor(outdatedUse, again));
       note.addClass('distsys-held');
@@ -137,6 +143,7 @@ class Prerequisites {
     }
     if (obstacles.length) this.notes.warn(target, obstacles, this.analysis, remedies);
     if (sent.length) this.notes.tell(target, sent, replies, this.analysis, remedies);
+    if (isOurs) this.dropOldOverloads(widget);
     return { reply: this.send(target, metadata, false) };
   }
 
@@ -222,9 +229,7 @@ class Prerequisites {
     for (const part of parts) {
       sent.ledger.begin(part, analysis)();
       sent.skipped.delete(part);
-      for (const { declares: [name], signature } of part.parsed.snippets.filter(({ declares }) => declares.length)) {
-        sent.code.set(name, new Map(sent.code.get(name)).set(signature, part.widget.model.id));
-      }
+      for (const name of part.parsed.snippets.flatMap(({ declares }) => declares)) sent.code.add(name);
       failures.forget(part);
     }
     const runs = parts.map((part) => sent.ledger.runs.get(part)), request = { fail: failures.begin(cell, analysis) };

@@ -671,11 +671,11 @@ public final class Cluster<N extends Node<?>> {
                 .run(Duration.ofNanos(found.healed()).plus(model.recovery()));
     }
 
-    /** The same, but it goes on until these scripts have ended, for at most a day and so many more steps. */
-    Run<N> replayToTheEndOf(List<Integer> scripts, FaultScript found, long steps) {
-        Predicate<List<N>> haveEnded = nodes -> scripts.stream().allMatch(index -> Script.hasEnded(nodes.get(index)));
-        return wanting(claims().until(haveEnded)).deferring(DeferredFaults.NONE).seed(found.runSeed()).faults(found.plan())
-                .events(found.steps() + steps).run(Duration.ofNanos(found.healed()).plus(ScriptedWork.LONGEST));
+    /** The same, but it goes on until the nodes are done, for at most a day and so many more steps. */
+    Run<N> replayUntil(Predicate<List<N>> areDone, FaultScript found, long steps) {
+        return wanting(claims().until(areDone)).deferring(DeferredFaults.NONE).faults(found.plan())
+                .events(found.steps() + steps).until(Duration.ofNanos(found.healed()).plus(ScriptedWork.LONGEST))
+                .runQuietly(found.runSeed());
     }
 
     /** One run of a search. It has no probes, which would take millions of samples in an outage of hours. */

@@ -21,6 +21,7 @@ import distsys.trace.Times;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -51,8 +52,9 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
     private final long steps;
     /** Null if the cluster has no scripts. */
     private ScriptedWork work;
-    /** The events of all runs that went on for the scripts' sake. */
-    private long followed;
+    private Chains chains;
+    /** The faults of the latest attempt if it went on for the scripts' sake; else null. */
+    private FaultScript prolonged;
     /** Null until the search has run. A failure that repeats is in it with its script shrunk. */
     private Result<Run<N>> result;
     /** Why runs without a failure prove nothing; empty if all of them were simulated whole. */
@@ -150,7 +152,7 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
     private Result<Run<N>> result() {
         if (result != null) return result;
         var searcher = new Searcher<Run<N>>((faults, _) -> attempt(faults), FaultSearch::kindOf);
-        var chains = new Chains(cluster.ownSeed(), steps, steps / OUTAGE_SHARE);
+        chains = new Chains(cluster.ownSeed(), steps, steps / OUTAGE_SHARE);
         try (var _ = Prints.leftOut("while faults were tried")) {
             work = cluster.scriptedWork(scriptSteps()).orElse(null);
             Result<Run<N>> found = failureWithoutFaults().orElseGet(
@@ -184,42 +186,58 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
 
     private Result<Run<N>> shrunk(Searcher<Run<N>> searcher, Failed<Run<N>> failed) {
         FaultScript script = searcher.shrink(goal, failed, model.longest());
-        Run<N> shown = cluster.replay(script, model);
-        if (failed.failure().failed() && !shown.failed()) shown = finished(shown, script);
+        Run<N> again = attempt(script).failures().get(goal);
+        isMissedAfterScripts |= prolonged != null && again != null && !again.failed();
+        Run<N> shown = cluster.replay(prolonged == null ? script : prolonged, model);
         // By chance, a failure that depends on something outside the run may repeat once.
-        boolean repeats = searcher.isAlike(failed.failure(), attempt(script).failures().get(goal))
+        boolean repeats = searcher.isAlike(failed.failure(), again)
                 && (shown.failed() || !failed.failure().failed());
         return repeats ? new Failed<>(failed.runs(), script, shown)
                 : new Unrepeatable<>(failed.runs(), failed.script(), failed.failure());
     }
 
     private Attempt<Run<N>> attempt(FaultSource faults) {
+        prolonged = null;
+        Judged<N> first = judged(faults), last = first;
+        lastHealed = Math.max(lastHealed, faults.healed());
+        if (first.passes && work != null) last = afterScripts(first, faults);
+        return new Attempt<>(last.passes ? Map.of() : Map.of(goal, last.run),
+                last.run.trace().total());
+    }
+
+    private record Judged<N extends Node<?>>(Run<N> run, boolean passes) {}
+
+    private Judged<N> judged(FaultSource faults) {
         boolean[] hasRecovered = {false};
         Run<N> run = cluster.underFaults(faults, model, nodes -> {
             hasRecovered[0] = isMet.test(nodes);
             return hasRecovered[0];
         });
         if (doubt.isEmpty()) doubt = run.escapes().doubt();
-        lastHealed = Math.max(lastHealed, faults.healed());
-        // A replay must repeat what was found, even if the steps for scripts are used up.
-        boolean mayGoOn = followed < steps || faults instanceof FaultScript;
-        if (hasRecovered[0] && !run.failed() && mayGoOn) run = finished(run, faults.script());
-        boolean passes = hasRecovered[0] && !run.failed();
-        return new Attempt<>(passes ? Map.of() : Map.of(goal, run), run.trace().total());
+        return new Judged<>(run, hasRecovered[0] && !run.failed());
     }
 
-    /** The goal may be met while a script still waits, and then fails for what a fault has done. */
-    private Run<N> finished(Run<N> run, FaultScript faults) {
-        if (work == null || work.unfinishedIn(run, faults).isEmpty()) return run;
-        Run<N> whole = cluster.replayToTheEndOf(work.unfinishedIn(run, faults), faults,
+    /**
+     * The goal may be met while a script still waits. What a fault has done may then make it fail,
+     * or undo the goal, so the same run is judged again once the scripts have got that far.
+     */
+    private Judged<N> afterScripts(Judged<N> early, FaultSource source) {
+        FaultScript faults = source.script();
+        ScriptedWork.Backlog backlog = work.backlogIn(early.run, faults);
+        if (backlog.firstIn(early.run.nodes()).isEmpty()) return early;
+        Run<N> whole = cluster.replayUntil(nodes -> backlog.firstIn(nodes).isEmpty(), faults,
                 scriptSteps());
-        followed += whole.trace().total();
-        List<Integer> stuck = work.unfinishedIn(whole, faults);
-        if (doubt.isEmpty() && !whole.failed() && !stuck.isEmpty()) {
-            doubt = "Cannot tell: after some faults, " + cluster.ids().get(stuck.getFirst())
+        if (source != faults) chains.charge(whole.trace().total());
+        OptionalInt stuck = backlog.firstIn(whole.nodes());
+        if (whole.failed() || stuck.isEmpty()) {
+            prolonged = faults.prolonged(whole.end() + 1, whole.trace().total());
+            return judged(prolonged);
+        }
+        if (doubt.isEmpty()) {
+            doubt = "Cannot tell: after some faults, " + cluster.ids().get(stuck.getAsInt())
                     + " did not finish its script for as long as the search could follow it.";
         }
-        return whole;
+        return early;
     }
 
     private static Object kindOf(Run<?> run) {
@@ -236,9 +254,10 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
                 ? "before the run had used up its events; allow more with .events(n)."
                 : "within " + Times.text(model.recovery())
                         + (faults().isEmpty() ? "." : " after the last fault.");
+        long from = (prolonged == null ? script() : prolonged).healed();
         String missed = isMissedAfterScripts
-                ? "was not true in the end: not from " + Times.text(script().healed()) + " to "
-                        + Times.text(script().healed() + model.recovery().toNanos()) + "."
+                ? "was not true in the end: not from " + Times.text(from) + " to "
+                        + Times.text(from + model.recovery().toNanos()) + "."
                 : "did not come true " + limit;
         String what = run().failed() ? run().failure() : "“" + goal + "” " + missed;
         if (result() instanceof Unrepeatable) {

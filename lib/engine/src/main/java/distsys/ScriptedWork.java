@@ -1,5 +1,6 @@
 package distsys;
 
+import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Script;
 import distsys.run.search.FaultScript;
@@ -11,8 +12,10 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * What a cluster's scripts do when nothing fails. A search's runs end as soon as the goal is met,
@@ -31,12 +34,31 @@ record ScriptedWork(Run<?> calm) {
                 calm.end() + recovery.toNanos(), calm.trace().total());
     }
 
-    /** The indexes of the living scripts that end without faults, but have not in this run. */
-    List<Integer> unfinishedIn(Run<?> run, FaultScript faults) {
-        return IntStream.range(0, calm.trace().nodes().size()).boxed()
-                .filter(index -> Script.hasEnded(calm.node(index)))
-                .filter(index -> !Script.hasEnded(run.node(index)))
-                .filter(index -> !faults.dead().contains(index)).toList();
+    /** @param waits by a script's index, how many of its waits must be over, unless it ends first */
+    record Backlog(SortedMap<Integer, Long> waits) {
+
+        /** The index of the first script that has not got that far. */
+        OptionalInt firstIn(List<? extends Node<?>> nodes) {
+            return waits.keySet().stream().mapToInt(index -> index)
+                    .filter(index -> !Script.hasEnded(nodes.get(index)))
+                    .filter(index -> !(nodes.get(index) instanceof Script script)
+                            || script.waitsBegun() <= waits.get(index))
+                    .findFirst();
+        }
+    }
+
+    /** A living script must end if it does so without faults. Any other must finish its call. */
+    Backlog backlogIn(Run<?> run, FaultScript faults) {
+        var waits = new TreeMap<Integer, Long>();
+        for (int index = 0; index < run.nodes().size(); index++) {
+            if (faults.dead().contains(index)) continue;
+            if (Script.hasEnded(calm.node(index))) {
+                waits.put(index, Long.MAX_VALUE);
+            } else if (run.node(index) instanceof Script script && script.isCalling()) {
+                waits.put(index, script.waitsBegun());
+            }
+        }
+        return new Backlog(waits);
     }
 
     /**

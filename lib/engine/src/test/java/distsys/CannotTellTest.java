@@ -26,6 +26,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -279,7 +280,10 @@ class CannotTellTest {
 
     /** Passes a request to the other server, and never retries. */
     static class Relay extends Node<String> {
+        int served;
+
         @Override protected void receive(NodeId from, String word) {
+            if (word.equals("there")) served++;
             switch (word) {
                 case "ask" -> send(NodeId.of(1), "there");
                 case "there" -> send(from, "back");
@@ -297,9 +301,22 @@ class CannotTellTest {
         assertRefuses("no answer from n0", search.run()::orThrow);
         assertRefuses("did not finish its script", retrying(Duration.ofDays(3))::orThrow);
         retrying(Duration.ofMinutes(1)).orThrow();
+        assertRefuses("no answer from n0", cluster(2, Relay::new).client("endless", c -> {
+            while (true) c.call(c.node(0), "ask", Duration.ofHours(4));
+        }).searchFaults("fine", _ -> true).steps(2_000)::orThrow);
+    }
+
+    @Test void aSearchWhoseGoalALateRetryUndoes() {
+        assertRefuses("was not true in the end",
+                retrying(Duration.ofHours(4), nodes -> ((Relay) nodes.get(1)).served <= 1)
+                        .within(FaultModel.among(2).only(Failure.LOSS))::orThrow);
     }
 
     private static FaultSearch<?> retrying(Duration backoff) {
+        return retrying(backoff, _ -> true);
+    }
+
+    private static FaultSearch<?> retrying(Duration backoff, Predicate<List<Node<?>>> goal) {
         return cluster(2, Relay::new).client("retrier", c -> {
             while (true) {
                 try {
@@ -309,7 +326,7 @@ class CannotTellTest {
                     c.pause(backoff);
                 }
             }
-        }).searchFaults("fine", _ -> true).steps(2_000);
+        }).searchFaults("fine", goal).steps(2_000);
     }
 
     @Test void aSearchWhoseDefaultStepsEndABusyScript() {

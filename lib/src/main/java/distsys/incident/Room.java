@@ -156,9 +156,9 @@ public final class Room implements Shown {
 
     private Shown afterDiagnosis(String what, Supplier<Shown> opened) {
         // A new kernel has a new room, which no pager has told whose it is.
-        List<Shift> ended = isPaging ? journal.all(briefing).stream().filter(Shift::isDiagnosed).toList() : List.of();
-        if (ended.size() > 1) return new Sentence("Several shifts have ended here, so first choose one at the pager.");
-        if (ended.size() == 1) switchTo(ended.getFirst().name());
+        List<Shift> saved = isPaging ? journal.all(briefing) : List.of();
+        if (saved.size() > 1) return new Sentence("Several shifts are saved here, so first choose one at the pager.");
+        if (saved.size() == 1 && saved.getFirst().isDiagnosed()) switchTo(saved.getFirst().name());
         return shift().isDiagnosed() ? opened.get() : new Sentence(what + " opens when you have submitted your diagnosis.");
     }
 

@@ -108,6 +108,11 @@ public final class Evaluation {
         cellId = id;
     }
 
+    /** See {@link Overloads#keepOnly}. */
+    static void keepOnly(Map<?, ?> sources) {
+        if (jshell() != null) OVERLOADS.keepOnly(jshell, sources);
+    }
+
     /** An error as the lines to show: what the kernel asks for when a cell has failed. */
     public static List<String> format(Object kernel, Throwable thrown) {
         StopOnError.failed();

@@ -51,6 +51,18 @@ final class Overloads {
         }
     }
 
+    /**
+     * Before a check, JupyterLab sends the code that declares each of the learner's methods, as
+     * {@code methods} in a request's metadata. Any other overload is from a deleted or changed cell.
+     */
+    void keepOnly(JShell jshell, Map<?, ?> sources) {
+        for (MethodSnippet old : List.copyOf(origins.keySet())) {
+            if (sources.get(old.name()) instanceof String code && !hasHeader(code, old)) {
+                jshell.drop(old);
+            }
+        }
+    }
+
     /** Names the old overloads that it was not safe to drop. */
     void cellEnds(JShell jshell) {
         for (MethodSnippet old : origins.keySet()) {

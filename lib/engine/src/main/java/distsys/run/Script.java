@@ -64,6 +64,16 @@ public final class Script extends Node<Object> implements AutoCloseable {
         return node instanceof Script script && script.ended;
     }
 
+    /** How many calls and pauses it has begun. */
+    public long waitsBegun() {
+        return waits;
+    }
+
+    /** Whether it waits for an answer. */
+    public boolean isCalling() {
+        return awaited != null;
+    }
+
     @Override protected void start() {
         if (ended) return;
         // A crashed script's thread never ends. It can be collected only if it belongs to an executor, which nothing else refers to: the

@@ -43,6 +43,11 @@ public final class Chains {
         return last;
     }
 
+    /** Counts steps that a run has caused outside of its chain. */
+    public void charge(long more) {
+        spent += more;
+    }
+
     private void account() {
         if (last == null) return;
         spent += last.run().steps() + OVERHEAD;

@@ -40,6 +40,13 @@ public record FaultScript(long seed, long runSeed, List<Fault> faults, List<Inte
                 .toList();
     }
 
+    /** The same run, but its recovery begins no earlier than this, after so many steps. */
+    public FaultScript prolonged(long time, long taken) {
+        // The dead crash a second time then, which does nothing.
+        return new FaultScript(seed, runSeed, plan(), dead, requests, Math.max(healed, time),
+                Math.max(steps, taken));
+    }
+
     FaultScript withFaults(List<Fault> other) {
         return new FaultScript(seed, runSeed, other, dead, requests, healed, steps);
     }
