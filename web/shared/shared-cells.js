@@ -2,17 +2,29 @@
 import { says, text } from './cell-text.js';
 
 const ids = new WeakMap();
-/** The notebooks that are watched, and the cells that this tab has added to them or moved. */
-const watched = new WeakSet(), madeHere = new WeakSet();
-let isQuiet = false;
+const watched = new WeakSet();
+/** By a cell that this tab has added or moved, the step of its undo history that did so. */
+const steps = new WeakMap();
 
+/** A step is recorded right after its change: https://docs.yjs.dev/api/undo-manager */
 function watch(shared) {
   if (watched.has(shared)) return;
   watched.add(shared);
-  shared.changed.connect((_, { cellsChange = [] }) => {
-    const added = isQuiet ? [] : cellsChange.flatMap(({ insert }) => insert ?? []);
-    for (const cell of added) madeHere.add(cell);
+  let added = [];
+  shared.changed.connect((_, { cellsChange }) => {
+    if (!cellsChange) return;
+    added = cellsChange.flatMap(({ insert }) => insert ?? []);
+    queueMicrotask(() => { added = []; });
   });
+  const note = ({ stackItem }) => added.forEach(cell => steps.set(cell, stackItem));
+  for (const type of ['stack-item-added', 'stack-item-updated']) shared.undoManager.on(type, note);
+}
+
+/** Taking that step back would remove the cell, and another tab's text with it. */
+function forgetStepOf(cell, { undoManager: { undoStack, redoStack } }) {
+  for (const stack of [undoStack, redoStack]) {
+    if (stack.includes(steps.get(cell))) stack.splice(stack.indexOf(steps.get(cell)), 1);
+  }
 }
 
 /** Cut, undo and paste leave two cells with one id. The newer gets another, here and when saved. */
@@ -45,14 +57,7 @@ export function notebookOf(model) {
  * Undo must take back only what was done in this tab: `transact` in src/ydocument.ts of
  * @jupyter/ydoc. Each change needs its own transaction, since `cells` follows only after that.
  */
-function quietly(shared, change) {
-  isQuiet = true;
-  try {
-    shared.transact(change, false);
-  } finally {
-    isQuiet = false;
-  }
-}
+const quietly = (shared, change) => shared.transact(change, false);
 
 /** Replaces only the part that differs, in whole characters, so that the cursor keeps its place. */
 function showSource(cell, source) {
@@ -92,8 +97,7 @@ export function showCells(shared, cells) {
     const own = shared.getCell(index);
     ids.set(own, cell.id);
     if (says(own) === says(cell)) continue;
-    // Undo would take such a cell away again, and the other tab's text with it.
-    if (madeHere.has(own)) shared.clearUndoHistory();
+    forgetStepOf(own, shared);
     quietly(shared, () => showSource(own, text(cell)));
     own.setOutputs?.(cell.outputs ?? []);
   }

@@ -209,17 +209,18 @@ test('another tab’s changes take neither the cursor nor the undo key', async (
   await notebookCell(page, 3).focus();
   await Promise.all([savedAs('// 1', '// mine'), page.keyboard.type('dd')]);
   await notebookCell(page, 2).locator('.cm-content').press('ControlOrMeta+End');
+  first.source = '// 2';
   await arrive(mine, first, theirs);
-  await expect(sources).toHaveText(['// mine', '// 1', '// theirs']);
+  await expect(sources).toHaveText(['// mine', '// 2', '// theirs']);
   await page.keyboard.type('!');
   await page.keyboard.press('Escape');
   await expect(notebookCell(page, 1)).toBeFocused();
   await page.keyboard.press('z');
-  await expect(sources).toHaveText(['// mine!', '// 1', '// theirs', '// gone']);
+  await expect(sources).toHaveText(['// mine!', '// 2', '// theirs', '// gone']);
 
   await test.step('undoing a move would bring back the cell without their text', async () => {
     await notebookCell(page, 1).focus();
-    await Promise.all([savedAs('// 1', '// mine!', '// theirs', '// gone'),
+    await Promise.all([savedAs('// 2', '// mine!', '// theirs', '// gone'),
       page.keyboard.press('Control+Shift+ArrowDown')]);
     await arrive(first, { ...mine, source: '// ours' }, theirs, deleted);
     await expect(sources.getByText('// ours')).toBeVisible();
