@@ -27,6 +27,13 @@ export class Ledger {
     this.writers.delete(name);
   }
 
+  /** The kernel drops what deleted or edited cells have declared under these names. If such a cell comes back, it must run again. */
+  forgetLeftovers(names, analysis) {
+    for (const [cell, { source }] of this.runs) {
+      if (analysis.get(cell)?.source !== source && parse(source).names.some(name => names.includes(name))) this.runs.delete(cell);
+    }
+  }
+
   /** Whether the cell has run as it now reads, and nothing that it needs has been edited or run again since. */
   hasRun(cell, analysis) {
     return analysis.get(cell).plan.every(one => {

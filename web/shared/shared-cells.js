@@ -57,7 +57,7 @@ export function notebookOf(model) {
  * Undo must take back only what was done in this tab: `transact` in src/ydocument.ts of
  * @jupyter/ydoc. Each change needs its own transaction, since `cells` follows only after that.
  */
-const quietly = (shared, change) => shared.transact(change, false);
+export const quietly = (shared, change) => shared.transact(change, false);
 
 /** Replaces only the part that differs, in whole characters, so that the cursor keeps its place. */
 function showSource(cell, source) {

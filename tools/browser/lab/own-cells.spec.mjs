@@ -148,7 +148,20 @@ class MyCount implements MessageCount { public int perAddition() { return n * be
   await expect(check).toContainText('1 of 1 point');
   await write(helper, 'int renamed() { return 4; }');
   await run(check);
-  await expect(noteOf(check)).toContainText('“below”, which no cell declares');
+  await expect(outputOf(check)).toContainText('0 of 1 point');
+
+  await test.step('it passes once the helper is back, or has moved into the class', async () => {
+    await write(helper, 'int k = 4; int below() { return k; }');
+    await run(check);
+    await expect(outputOf(check)).toContainText('1 of 1 point');
+    await write(helper, '');
+    await run(check);
+    await expect(outputOf(check)).toContainText('0 of 1 point');
+    await write(answer, `class MyCount implements MessageCount { int below() { return 4; }
+      public int perAddition() { return below(); } }`);
+    await run(check);
+    await expect(outputOf(check)).toContainText('1 of 1 point');
+  });
 });
 
 test('the panel uses a helper as it now reads, not as it last ran', async ({ page, lab }) => {

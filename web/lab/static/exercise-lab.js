@@ -8,6 +8,7 @@ import { firstMethodAt, methodAt } from './exercise-task.js';
 import { isFurther, stageAt } from './exercise-text.js';
 import { send } from './outputs.js';
 import { statusOf } from './run-notes.js';
+import { quietly } from './shared-cells.js';
 
 /** In lines. */
 const SHORT_CLASS = 40;
@@ -191,14 +192,17 @@ export class LabScreen extends Screen {
       cell.needed = needed;
       this.checked = this.seen = cell.signature;
       if (outdatedUse) {
-        const button = prerequisites.remedyFor(outdatedUse, () => this.check(action));
-        this.complaints = button ? [element('p', { className: 'distsys-note' }, button)] : [];
+        this.complaints = [element('p', { className: 'distsys-note' }, prerequisites.remedyFor(outdatedUse, () => this.check(action)))];
         throw new Error(outdatedUse.sentence);
       }
       const error = isFresh && !errorsOf(cell.widget) ? null : await this.runCell();
       if (error || cell.isStopped) return { error };
     } while (this.isStale);
-    await prerequisites.dropOldOverloads(cell.widget);
+    await prerequisites.dropLeftovers(cell.widget);
+    if (this.panel.content.widgets.filter((one) => one.model.type === 'code' && declares(sourceOf(one), className)).length > 1) {
+      const words = `Several cells declare ${className}. The one that counts is the last above the check.`;
+      this.complaints.unshift(element('p', { className: 'distsys-note' }, words));
+    }
     // Otherwise the kernel would check the class that had this name before.
     if (!hasClass) throw new Error(`This cell has no class \`${className}\`. Give your class that name.`);
     this.status.textContent = action === 'submit' ? 'Running the submission check…' : 'Checking…';
@@ -261,8 +265,9 @@ export class LabScreen extends Screen {
     this.cell.widget.model.sharedModel.setSource(source);
     if ([null, source, ...this.originals, ...usedSolutions].includes(replaced)) return;
     if (model.sharedModel.cells.some((one) => one.getSource() === kept)) return;
-    model.sharedModel.insertCell(content.widgets.indexOf(this.cell.widget) + 1,
-      { cell_type: 'raw', source: kept, metadata: { jupyter: { source_hidden: true } } });
+    // Undoing this would remove the only copy, and leave the solution.
+    quietly(model.sharedModel, () => model.sharedModel.insertCell(content.widgets.indexOf(this.cell.widget) + 1,
+      { cell_type: 'raw', source: kept, metadata: { jupyter: { source_hidden: true } } }));
     this.tell('Your earlier code is saved in a collapsed cell below the class.');
   }
 }

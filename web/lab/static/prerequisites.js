@@ -3,7 +3,7 @@
 // Like Run All, it sends them all without waiting: after an error, the kernel drops the rest (distsys.kernel.StopOnError).
 import { goTo } from './anchors.js';
 import { Failures } from './failures.js';
-import { outdatedUseIn, ownMethodsIn } from './outdated.js';
+import { doubtfulNamesIn, outdatedUseIn } from './outdated.js';
 import { hasCode, isOwnCode, partsOf } from './parts.js';
 import { loadPlanner } from './planning.js';
 import { isHidden } from './plumbing.js';
@@ -20,8 +20,8 @@ const CHECK = /^\s*(?:grade|submit)\([^;]*\);?\s*(?:\/\/.*\s*)?$/;
 const ROOM = /\.dashboard\(\)/;
 
 /**
- * By session, which all views of a notebook share: the `ledger` of the cells that its kernel has been sent, their `imports`, the names of
- * their `code`, those that are `pending`, and the cells that the learner has `skipped`, each with its source at that time.
+ * By session, which all views of a notebook share: the `ledger` of the cells that its kernel has been sent, their `imports`, those that
+ * are `pending`, and the cells that the learner has `skipped`, each with its source at that time.
  */
 const sentTo = new WeakMap();
 const failures = new Failures('distsys failures');
@@ -60,19 +60,21 @@ class Prerequisites {
     return (await sending).reply;
   }
 
-  outdatedUse(target) { return outdatedUseIn(this.analysis.get(target).plan, this.cells, this.sent); }
+  outdatedUse(target) { return outdatedUseIn(this.analysis.get(target).plan, this.cells, this.sent.ledger); }
 
-  /** Has the kernel drop the overloads of the learner's methods that no cell has any more: distsys.kernel.Overloads. */
-  dropOldOverloads(widget) {
+  /** Has the kernel drop what the learner's code could reach although no cell has it any more: distsys.kernel.Overloads. */
+  dropLeftovers(widget) {
     const target = this.cells?.findLast((one) => one.widget === widget);
-    const methods = target ? ownMethodsIn(this.analysis.get(target).plan, this.cells) : {};
-    return Object.keys(methods).length ? statusOf(this.request(';', false, { methods })) : undefined;
+    const declarations = target && this.sent ? doubtfulNamesIn(this.analysis.get(target).plan, this.cells) : {};
+    if (!Object.keys(declarations).length) return undefined;
+    this.sent.ledger.forgetLeftovers(Object.keys(declarations), this.analysis);
+    return statusOf(this.request(';', false, { declarations }));
   }
 
-  /** A button that runs the cell that an outdated use lacks, and then calls `retry`; empty if there is no such cell. */
+  /** A button that runs the cell that an outdated use lacks, and then calls `retry`. */
   remedyFor({ widget }, retry) {
     const run = async () => await statusOf(this.run(widget, {})) === 'ok' ? retry() : goTo(this.panel.content, widget.model.id);
-    return widget ? remedy('Run that cell first', run) : '';
+    return remedy('Run that cell first', run);
   }
 
   /** Promises the widgets that a cell has `needed`, the `names` that it declares, any `outdatedUse`, and whether it `isFresh`. */
@@ -97,8 +99,7 @@ class Prerequisites {
     const known = [...this.analysis ?? []], isKnown = (cell, at) => known[at]?.[0] === cell && known[at][1].source === cell.source;
     if (known.length !== this.cells.length || !this.cells.every(isKnown)) this.analysis = planner.analyze(this.cells);
     if (!this.sent) {
-      sentTo.set(this.panel.sessionContext,
-        { ledger: new planner.Ledger(), imports: new Set(), code: new Set(), pending: [], skipped: new Map() });
+      sentTo.set(this.panel.sessionContext, { ledger: new planner.Ledger(), imports: new Set(), pending: [], skipped: new Map() });
     }
     return this.cells.findLast((one) => one.widget === widget);
   }
@@ -143,7 +144,7 @@ class Prerequisites {
     }
     if (obstacles.length) this.notes.warn(target, obstacles, this.analysis, remedies);
     if (sent.length) this.notes.tell(target, sent, replies, this.analysis, remedies);
-    if (isOurs) this.dropOldOverloads(widget);
+    if (isOurs) this.dropLeftovers(widget);
     return { reply: this.send(target, metadata, false) };
   }
 
@@ -229,7 +230,6 @@ class Prerequisites {
     for (const part of parts) {
       sent.ledger.begin(part, analysis)();
       sent.skipped.delete(part);
-      for (const name of part.parsed.snippets.flatMap(({ declares }) => declares)) sent.code.add(name);
       failures.forget(part);
     }
     const runs = parts.map((part) => sent.ledger.runs.get(part)), request = { fail: failures.begin(cell, analysis) };

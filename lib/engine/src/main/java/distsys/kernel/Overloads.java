@@ -6,8 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import jdk.jshell.DeclarationSnippet;
 import jdk.jshell.JShell;
 import jdk.jshell.MethodSnippet;
+import jdk.jshell.Snippet;
 import jdk.jshell.SnippetEvent;
 
 /**
@@ -52,14 +54,19 @@ final class Overloads {
     }
 
     /**
-     * Before a check, JupyterLab sends the code that declares each of the learner's methods, as
-     * {@code methods} in a request's metadata. Any other overload is from a deleted or changed cell.
+     * Before a check, JupyterLab names what the learner's code may reach, each with the code that
+     * now declares it, as {@code declarations} in a request's metadata. Whatever else has such a
+     * name is from a deleted or changed cell.
      */
     void keepOnly(JShell jshell, Map<?, ?> sources) {
-        for (MethodSnippet old : List.copyOf(origins.keySet())) {
-            if (sources.get(old.name()) instanceof String code && !hasHeader(code, old)) {
-                jshell.drop(old);
+        for (Snippet snippet : jshell.snippets().toList()) {
+            if (!(snippet instanceof DeclarationSnippet old) || !jshell.status(old).isActive()
+                    || !(sources.get(old.name()) instanceof String code)) {
+                continue;
             }
+            boolean isOldOverload = old instanceof MethodSnippet method
+                    && !code.contains(method.source().strip()) && !hasHeader(code, method);
+            if (code.isEmpty() || isOldOverload) jshell.drop(old);
         }
     }
 

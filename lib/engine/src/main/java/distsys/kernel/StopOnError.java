@@ -48,7 +48,7 @@ final class StopOnError implements ShellHandler<ExecuteRequest> {
         failed = false;
         Map<String, Object> metadata = request.getMetadata();
         Evaluation.nextCell(metadata != null && metadata.get("cellId") instanceof String id ? id : "");
-        if (metadata != null && metadata.get("methods") instanceof Map<?, ?> sources) Evaluation.keepOnly(sources);
+        if (metadata != null && metadata.get("declarations") instanceof Map<?, ?> sources) Evaluation.keepOnly(sources);
         CellRecordings.nextCell(metadata);
         kernel.handle(environment, request);
         if (!failed || !request.getContent().shouldStopOnError() || !(environment.getShell() instanceof ShellChannel shell)) return;
