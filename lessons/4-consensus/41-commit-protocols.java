@@ -393,18 +393,11 @@ var question = "What may the two banks do without the shop?";
 predict(question, "", "commit: both have voted yes",
         "abort: neither has heard of a commit", "only wait")
 
-// %% jupyter={"source_hidden": true}
-// The answer to the prediction
-String banksMay = "only wait";
-reveal(question, banksMay)
-
 // %% [markdown]
-// They can only wait, because either guess could tear the sale.
+// Here are two runs in which the shop saves a decision and crashes before it can announce it. Cover the shop's lane with your hand, and
+// compare what the banks receive.
 //
-// <!-- end of reveal -->
-//
-// To see why, here are two runs in which the shop saves a decision and crashes before it can announce it. Cover the shop's lane with your
-// hand, and compare what the banks receive.
+// <!-- reveal -->
 
 // %% jupyter={"source_hidden": true}
 // The shop crashes just after it has saved "commit"
@@ -417,7 +410,16 @@ drawSale(silentShop().run(ms(90))).between(ms(5), ms(75)).mark(e -> e.kind() == 
 drawSale(silentShop().partition(ms(17), ms(22), BANK_B).run(ms(90))).between(ms(5), ms(75)).mark(e -> e.kind() == Kind.CRASH, "saves abort")
         .title("Run 2: the shop has aborted, and the banks see no difference").subtitle("one vote is lost, so the shop times out")
 
+// %% jupyter={"source_hidden": true}
+// The answer to the prediction
+String banksMay = "only wait";
+reveal(question, banksMay)
+
 // %% [markdown]
+// The banks can only wait, because either guess could tear the sale.
+//
+// <!-- end of reveal -->
+//
 // In both runs, each bank receives `Prepare`, votes yes, and hears nothing more. The banks cannot tell the runs apart, so whatever rule
 // they follow, they will do the same in both. If they abort, they tear the first sale, and if they commit, they tear the second. A longer
 // timeout cannot help, and nor can a new coordinator, which would know only what the banks know.
