@@ -2,28 +2,30 @@
 import { says, text } from './cell-text.js';
 
 const ids = new WeakMap();
-const watched = new WeakSet();
-/** By a cell that this tab has added or moved, the step of its undo history that did so. */
+/** By notebook and a cell's id, the steps of this tab's undo history that added or moved it. */
 const steps = new WeakMap();
 
 /** A step is recorded right after its change: https://docs.yjs.dev/api/undo-manager */
 function watch(shared) {
-  if (watched.has(shared)) return;
-  watched.add(shared);
+  if (steps.has(shared)) return;
+  const byId = steps.set(shared, new Map()).get(shared);
   let added = [];
   shared.changed.connect((_, { cellsChange }) => {
     if (!cellsChange) return;
     added = cellsChange.flatMap(({ insert }) => insert ?? []);
     queueMicrotask(() => { added = []; });
   });
-  const note = ({ stackItem }) => added.forEach(cell => steps.set(cell, stackItem));
+  const note = ({ stackItem }) =>
+    added.forEach(({ id }) => byId.set(id, new Set(byId.get(id)).add(stackItem)));
   for (const type of ['stack-item-added', 'stack-item-updated']) shared.undoManager.on(type, note);
 }
 
-/** Taking that step back would remove the cell, and another tab's text with it. */
-function forgetStepOf(cell, { undoManager: { undoStack, redoStack } }) {
-  for (const stack of [undoStack, redoStack]) {
-    if (stack.includes(steps.get(cell))) stack.splice(stack.indexOf(steps.get(cell)), 1);
+/** Taking such a step back would remove the cell, and another tab's text with it. */
+function forgetStepsOf(cell, shared) {
+  for (const step of steps.get(shared).get(cell.id) ?? []) {
+    for (const stack of [shared.undoManager.undoStack, shared.undoManager.redoStack]) {
+      if (stack.includes(step)) stack.splice(stack.indexOf(step), 1);
+    }
   }
 }
 
@@ -97,7 +99,7 @@ export function showCells(shared, cells) {
     const own = shared.getCell(index);
     ids.set(own, cell.id);
     if (says(own) === says(cell)) continue;
-    forgetStepOf(own, shared);
+    forgetStepsOf(own, shared);
     quietly(shared, () => showSource(own, text(cell)));
     own.setOutputs?.(cell.outputs ?? []);
   }

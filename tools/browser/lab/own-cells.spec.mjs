@@ -25,6 +25,8 @@ async function write(cell, source) {
 
 test.beforeEach(({ lab }) => {
   lesson = lab.read(PATH);
+  // Once JupyterLab has saved the file, each source is a list of lines.
+  for (const cell of lesson.cells) cell.source = [cell.source].flat().join('');
   lab.write('progress.json', { version: 1 });
 });
 test.afterEach(async ({ page, lab }) => {
@@ -151,12 +153,15 @@ class MyCount implements MessageCount { public int perAddition() { return n * be
   await expect(outputOf(check)).toContainText('0 of 1 point');
 
   await test.step('it passes once the helper is back, or has moved into the class', async () => {
-    await write(helper, 'int k = 4; int below() { return k; }');
-    await run(check);
-    await expect(outputOf(check)).toContainText('1 of 1 point');
-    await write(helper, '');
-    await run(check);
-    await expect(outputOf(check)).toContainText('0 of 1 point');
+    for (const gone of ['// nothing', 'int below = 4; // only a variable has its name']) {
+      await write(helper, 'int below() { return 4; }');
+      await run(check);
+      await expect(outputOf(check)).toContainText('1 of 1 point');
+      await write(helper, gone);
+      if (gone.startsWith('int')) await run(helper);
+      await run(check);
+      await expect(outputOf(check)).toContainText('0 of 1 point');
+    }
     await write(answer, `class MyCount implements MessageCount { int below() { return 4; }
       public int perAddition() { return below(); } }`);
     await run(check);
@@ -242,6 +247,30 @@ test('another tab’s changes take neither the cursor nor the undo key', async (
     await expect(page.locator('.jp-Cell')).toHaveCount(6);
     await expect(sources.getByText('// ours')).toBeVisible();
   });
+});
+
+test('undo spares a restored cell in which another tab has typed', async ({ page, lab }) => {
+  lab.write(PATH, { ...lesson, cells: [lesson.cells[1], ...cellsOf(['// 1'], 'own')] });
+  await lab.showWithoutKernel(PATH);
+  const cells = page.locator('.jp-Cell');
+  await notebookCell(page, 1).focus();
+  await page.keyboard.press('b');
+  await write(notebookCell(page, 2), '// mine');
+  await page.keyboard.press('Escape');
+  await expect(notebookCell(page, 2)).toBeFocused();
+  await page.keyboard.type('dd');
+  await expect(cells).toHaveCount(2);
+  await page.keyboard.press('z');
+  await expect(cells).toHaveCount(3);
+  const saved = await lab.save(PATH);
+  saved.cells[2].source = '// theirs';
+  lab.write(PATH, saved);
+  await page.evaluate(() => dispatchEvent(new Event('focus')));
+  await expect(cells.getByText('// theirs')).toBeVisible();
+  await notebookCell(page, 1).focus();
+  await page.keyboard.type('zb');
+  await expect(cells).toHaveCount(4);
+  await expect(cells.getByText('// theirs')).toBeVisible();
 });
 
 test('Run All gives away no open guess, and a peek is no first try', async ({ page, lab }) => {

@@ -7,15 +7,12 @@ const declares = (name) => ({ parsed }) => parsed.names.includes(name);
 const ownIn = (plan) => plan.filter(({ isOwn, parsed }) => isOwn && !parsed.isGuessed);
 
 /**
- * The names of which the kernel may have a version that no cell has any more: the methods that the
- * learner's part of a `plan` declares, and what it uses although no cell declares it. Each comes
- * with all the code that does declare it.
+ * The names of which the kernel may have a version that no cell has any more: those that the
+ * learner's part of a `plan` declares or uses. Each comes with all the code that does declare it.
  */
 export function doubtfulNamesIn(plan, cells) {
-  const methods = ownIn(plan).flatMap(({ parsed }) => parsed.snippets)
-    .flatMap((snippet) => snippet.isType ? [] : snippet.declares);
-  const undeclared = ownIn(plan).flatMap(usesOf).filter((name) => !cells.some(declares(name)));
-  return Object.fromEntries([...methods, ...undeclared].map((name) =>
+  const names = new Set(ownIn(plan).flatMap((part) => [...part.parsed.names, ...usesOf(part)]));
+  return Object.fromEntries([...names].map((name) =>
     [name, cells.filter(declares(name)).map(({ source }) => `\n${source}`).join('')]));
 }
 

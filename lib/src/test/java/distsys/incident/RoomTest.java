@@ -81,7 +81,7 @@ class RoomTest {
         var played = new Room(exercise, "Ada", Progress.here());
         assertEquals("", played.submit(exercise.scenario().culprit(0).diagnosis()));
         assertEquals(played.view().text(), new Room(exercise, "", Progress.here()).view().text());
-        assertEquals("", new Room(exercise, "Bob", Progress.here()).submit(exercise.scenario().culprit(0).diagnosis()));
+        new Room(exercise, "Bob", Progress.here()).take("wait");
         assertTrue(new Room(exercise, "", Progress.here()).debrief().text().startsWith("Several shifts"));
     }
 

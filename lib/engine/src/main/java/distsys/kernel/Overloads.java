@@ -64,10 +64,19 @@ final class Overloads {
                     || !(sources.get(old.name()) instanceof String code)) {
                 continue;
             }
-            boolean isOldOverload = old instanceof MethodSnippet method
-                    && !code.contains(method.source().strip()) && !hasHeader(code, method);
-            if (code.isEmpty() || isOldOverload) jshell.drop(old);
+            if (!isIn(code, old)) jshell.drop(old);
         }
+    }
+
+    /** A method, a type and a variable may share a name. */
+    private static boolean isIn(String code, DeclarationSnippet old) {
+        if (old instanceof MethodSnippet method) {
+            return code.contains(method.source().strip()) || hasHeader(code, method);
+        }
+        String name = Pattern.quote(old.name());
+        String declaration = old.kind() == Snippet.Kind.TYPE_DECL
+                ? "\\b(class|record|enum|interface)\\s+" + name : name + "\\s*[=;,\\[]|" + name + "\\s*$";
+        return Pattern.compile(declaration, Pattern.MULTILINE).matcher(CellSources.code(code)).find();
     }
 
     /** Names the old overloads that it was not safe to drop. */
