@@ -418,11 +418,11 @@ reveal(question, banksMay)
 // %% [markdown]
 // The banks can only wait, because either guess could tear the sale.
 //
-// <!-- end of reveal -->
-//
 // In both runs, each bank receives `Prepare`, votes yes, and hears nothing more. The banks cannot tell the runs apart, so whatever rule
 // they follow, they will do the same in both. If they abort, they tear the first sale, and if they commit, they tear the second. A longer
 // timeout cannot help, and nor can a new coordinator, which would know only what the banks know.
+//
+// <!-- end of reveal -->
 //
 // Guessing is dangerous even if the shop never crashes. The *fearful* banks below abort when they time out. Click a message and lose it:
 // can you tear their sale?
