@@ -11,6 +11,7 @@
   <modules>
     <module>lib/engine</module>
     <module>lib</module>
+    <module>lib/classroom</module>
     <module>wild</module>
   </modules>
 
@@ -25,7 +26,7 @@
     <tests.seconds>3600</tests.seconds>
   </properties>
 
-  <!-- What both modules of lib/ use; each says why. -->
+  <!-- What the modules of lib/ use; each says why. -->
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>org.dflib.jjava</groupId><artifactId>jjava-jupyter</artifactId><version>1.0-a6</version></dependency>
@@ -47,6 +48,7 @@
       <!-- the library and its extensions must have the same version -->
       <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><version>0.33.0</version></dependency>
       <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-gfm-tables</artifactId><version>0.33.0</version></dependency>
+      <dependency><groupId>com.github.albfernandez</groupId><artifactId>juniversalchardet</artifactId><version>2.5.2</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><version>2.0.17</version></dependency>
       <!-- Stay on 1.9: 1.10.0 is reported to print harmful text into test output (https://github.com/camunda/camunda/issues/54280). -->
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>1.9.3</version></dependency>

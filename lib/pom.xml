@@ -16,10 +16,7 @@
     <dependency><groupId>org.dflib.jjava</groupId><artifactId>jjava-jupyter</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.knowm.xchart</groupId><artifactId>xchart</artifactId></dependency>
     <dependency><groupId>tech.tablesaw</groupId><artifactId>tablesaw-core</artifactId></dependency>
-    <dependency><groupId>com.univocity</groupId><artifactId>univocity-parsers</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-toml</artifactId></dependency>
-    <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId></dependency>
-    <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-gfm-tables</artifactId></dependency>
+    <dependency><groupId>com.github.albfernandez</groupId><artifactId>juniversalchardet</artifactId></dependency>
     <!-- without a provider Tablesaw's first use prints three SLF4J lines into a cell -->
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
@@ -74,7 +71,7 @@
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
             <manifestEntries>
-              <Class-Path>lib/jjava.jar lib/distsys-wild.jar</Class-Path>
+              <Class-Path>lib/jjava.jar lib/distsys-wild.jar lib/distsys-classroom.jar</Class-Path>
               <Add-Opens>jdk.jshell/jdk.jshell java.base/java.util</Add-Opens>
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
               <Launcher-Agent-Class>distsys.kernel.Agent</Launcher-Agent-Class>
@@ -83,6 +80,13 @@
             </manifestEntries>
           </archive>
         </configuration>
+        <executions>
+          <execution>
+            <!-- The classroom's tests share our fixtures. Like the engine's, this jar is never skipped. -->
+            <goals><goal>test-jar</goal></goals>
+            <configuration><skip>false</skip><archive combine.self="override"/></configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <!-- One jar holds both modules: it is the kernel's launcher and agent, and what the grader and node processes are given. -->

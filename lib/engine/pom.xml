@@ -22,13 +22,8 @@
     <dependency><groupId>tech.tablesaw</groupId><artifactId>tablesaw-core</artifactId><optional>true</optional></dependency>
     <!-- grading: the names and order of properties -->
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><version>${junit.version}</version><optional>true</optional></dependency>
-    <!-- grading a class: lists of students in whatever form an office exports them -->
-    <dependency><groupId>com.univocity</groupId><artifactId>univocity-parsers</artifactId><optional>true</optional></dependency>
-    <!-- grading a class: a week's settings, which people edit -->
-    <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-toml</artifactId><optional>true</optional></dependency>
-    <!-- grading a class: written answers and their rubrics are Markdown, with tables -->
-    <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><optional>true</optional></dependency>
-    <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-gfm-tables</artifactId><optional>true</optional></dependency>
+    <!-- reading an answer or a node from a file, in the encoding that its editor chose -->
+    <dependency><groupId>com.github.albfernandez</groupId><artifactId>juniversalchardet</artifactId><optional>true</optional></dependency>
     <!-- a hosted library's log in the trace: TraceLogging -->
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.17</version><optional>true</optional></dependency>
     <!-- The kernel's extension API. Central holds only this version; the kernel itself comes from PyPI (tools/requirements/). -->

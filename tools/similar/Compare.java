@@ -28,7 +28,7 @@ import java.util.function.ToDoubleFunction;
 
 /**
  * Has JPlag compare the answers to exercises, and writes what it finds as JSON: {@code java -cp JPLAG'S-JARS Compare.java LIBRARY LEAST MOST FOLDER…}.
- * A folder is one exercise's, as distsys.judge.submissions.Texts writes it, and gets a file {@code result.json}. Its {@code authors.json}
+ * A folder is one exercise's, as distsys.classroom.similar.Texts writes it, and gets a file {@code result.json}. Its {@code authors.json}
  * names the student of each answer: JPlag compares files, and of two students' files only the most similar pair counts.
  *
  * <p>JPlag is under the GPL 3. This file is the only one that uses its classes, and it runs in a process of its own. It does what JPlag's command line

@@ -232,7 +232,7 @@ test('nothing typed is lost', async ({ context, newContext, playwright }, info) 
 test('tabs agree on every comment that was not typed over, in any order of merging', async () => {
   // Playwright would take a file that ends in .js for CommonJS.
   const source = readFileSync(join(root,
-    'lib/engine/src/main/resources/distsys/judge/submissions/typed-marks.js'), 'base64');
+    'lib/classroom/src/main/resources/distsys/classroom/reports/typed-marks.js'), 'base64');
   const { merged, newEntry, textOf, typedOver } =
     await import(`data:text/javascript;base64,${source}`);
   for (let seed = 1; seed <= 200; seed++) {

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from ..base import deadline, locales
 from ..base.failure import Failure
-from ..base.paths import ENGINE, LIBRARY, MODULES, ROOT, STATE, WILD
+from ..base.paths import CLASSROOM, ENGINE, LIBRARY, MODULES, ROOT, STATE, WILD
 from ..base.process import without_java_options
 from ..base.steps import Step, digest, ensure, exclusively, write_atomically
 from ..install import jdk, library, maven
@@ -25,7 +25,7 @@ MOST_CHANGED = 150  # files; with more than these, one build by Maven is quicker
 def source_digests() -> dict[str, str]:
     """Resources are missing here because tests read them where they are: see class_path."""
     java = (file for module in MODULES for file in module.glob("src/*/java/**/*.java"))
-    files = [*java, ROOT / "pom.xml", ENGINE / "pom.xml", LIBRARY / "pom.xml", WILD / "pom.xml"]
+    files = [*java, ROOT / "pom.xml", *(module / "pom.xml" for module in MODULES)]
     return {file.relative_to(ROOT).as_posix(): digest(file) for file in sorted(files)}
 
 
@@ -41,19 +41,22 @@ def compile_all() -> None:
 
 
 def fetch() -> None:
-    # Maven finds the engine in the reactor only after "test-compile", which need not do anything. The last module's file stays.
-    maven.run([f"--projects={LIBRARY.name}", "--also-make", "-Dmaven.main.skip", "-Dmaven.test.skip", "-Dmaven.resources.skip",
-               "test-compile", "dependency:build-classpath", "-Dmdep.includeScope=test", "-DexcludeGroupIds=distsys",
-               f"-Dmdep.outputFile={JARS}"],
+    # Maven finds the engine in the reactor only after "test-compile", which need not do anything.
+    listed = "target/tests-class-path"  # in each module
+    maven.run([f"--projects={CLASSROOM.relative_to(ROOT)}", "--also-make", "-Dmaven.main.skip", "-Dmaven.test.skip",
+               "-Dmaven.resources.skip", "test-compile", "dependency:build-classpath", "-Dmdep.includeScope=test",
+               "-DexcludeGroupIds=distsys", f"-Dmdep.outputFile={listed}"],
               "test-jars", "what the library's tests need could not be fetched (is the network there?)")
+    jars = (jar for module in (LIBRARY, CLASSROOM) for jar in (module / listed).read_text().strip().split(os.pathsep))
+    write_atomically(JARS, os.pathsep.join(dict.fromkeys(jars)))
 
 
 def present() -> bool:
     return SOURCES.exists() and maven.has_all(JARS) and all((module / "target" / "test-classes").is_dir() for module in MODULES)
 
 
-FETCH = Step("test-jars", "fetching what the tests need", lambda: digest(str(ROOT), ROOT / "pom.xml", LIBRARY / "pom.xml"),
-             lambda: maven.has_all(JARS), fetch)
+FETCH = Step("test-jars", "fetching what the tests need",
+             lambda: digest(str(ROOT), ROOT / "pom.xml", LIBRARY / "pom.xml", CLASSROOM / "pom.xml"), lambda: maven.has_all(JARS), fetch)
 STEP = Step("tests", "compiling the tests", lambda: digest(json.dumps(source_digests())), present, compile_all)
 
 

@@ -117,7 +117,7 @@ def javac(root: Path, files: list[str]) -> Iterator[Finding]:
     # A quick run names only the changed files, and what these folders hold is in no jar.
     sources = [*(module / "src/test/java" for module in MODULES), *sorted(root.glob("examples/*/src/*/java")), *root.glob("web/src")]
     fetched = [paths.read_text().strip() for paths in (compiled_tests.JARS, CHECKSTYLE)]
-    class_path = os.pathsep.join(map(str, [kernel.jjava(), library.JAR, library.WILD_JAR, *fetched]))
+    class_path = os.pathsep.join(map(str, [kernel.jjava(), library.JAR, library.CLASSROOM_JAR, library.WILD_JAR, *fetched]))
     words = said(root, jdk.find().home / "bin" / "javac", *(f"-J{option}" for option in jvm_options()),
                  "--release", str(jdk.NEEDED), JAVAC_LINTS, "-Xmaxwarns", "1000", "-proc:none",
                  "-implicit:none", "--should-stop=ifNoError=FLOW", "-sourcepath", os.pathsep.join(map(str, sources)),

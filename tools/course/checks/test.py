@@ -89,7 +89,7 @@ def of_everything(everything: bool, full: bool, parts: Sequence[str] = PARTS) ->
 
 
 def of_topics(options: argparse.Namespace) -> list[Job]:
-    tests = [test for test in library_tests.find(LIBRARY) if test.topic in options.topics and test not in options.classes]
+    tests = [test for test in library_tests.find_all() if test.topic in options.topics and test not in options.classes]
     exercises = sorted(identity for identity, topic in library_tests.exercises().items() if topic in options.topics)
 
     def is_used(lesson: Path) -> bool:

@@ -14,6 +14,7 @@ from . import route_format
 
 KINDS = {"title": (str, "text in quotes"), "description": (str, "text in quotes"), "pattern": (bool, "true or false"),
          "lessons": (list, 'a list such as ["00", "15", "45b"]'), "language": (str, 'a language tag such as "de" or "pt-BR"'),
+         "public_answers": (list, 'a list of files such as ["README.md"]'),
          "routes": (list, "tables headed [[routes]], with two pairs of brackets")}
 LANGUAGE = re.compile(r"[A-Za-z]{2,3}(-[A-Za-z0-9]{1,8})*")  # https://www.rfc-editor.org/rfc/rfc5646#section-2.1
 
@@ -25,6 +26,7 @@ class Syllabus:
     lessons: tuple[str, ...] = ()  # the numbers or names of those that are borrowed
     pattern: bool = False  # whether the build enforces docs/lessons.md's pattern
     language: str = "en"  # of the course's own lessons
+    public_answers: tuple[str, ...] = ()  # the files that students may get although they contain a reference answer
     routes: tuple[route_format.Route, ...] = ()
 
 
@@ -44,6 +46,7 @@ def read(file: Path) -> Syllabus:
         found["routes"] = route_format.parse(found.get("routes", ()))
     except ValueError as problem:
         raise Failure(f"in {shown(file)}, {problem}.", WRONG_USE) from None
+    found["public_answers"] = tuple(map(str, found.get("public_answers", ())))
     return Syllabus(**found | {"lessons": tuple(str(name).zfill(2) for name in found.get("lessons", ()))})
 
 

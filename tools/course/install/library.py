@@ -1,4 +1,4 @@
-"""The library's jar, whose manifest also makes it the kernel's launcher, and beside it that of wild/."""
+"""The library's jar, whose manifest also makes it the kernel's launcher, and beside it those of the classroom and wild/."""
 
 import json
 import shutil
@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from ..base.failure import Failure
-from ..base.paths import CHECKS, ENGINE, LIBRARY, MODULES, OURS, ROOT, STATE
+from ..base.paths import CHECKS, CLASSROOM, ENGINE, LIBRARY, MODULES, OURS, ROOT, STATE
 from ..base.process import without_java_options
 from ..base.steps import Step, digest, exclusively, write_atomically
 from . import jdk, maven, own_checks
@@ -19,6 +19,7 @@ JAR = STATE / "library" / BUILT.name if CHECKS.is_dir() else BUILT
 ENGINE_JAR = ENGINE / "target" / "distsys-engine.jar"  # for other projects
 JARS = LIBRARY / "target" / "lib"  # what it depends on, and what wild/ becomes
 WILD_JAR = JARS / "distsys-wild.jar"
+CLASSROOM_JAR = JARS / "distsys-classroom.jar"
 SOURCES = LIBRARY / "target" / "sources.json"  # what it was built from: a digest by file
 
 
@@ -27,7 +28,7 @@ def sources() -> list[Path]:
 
 
 def present() -> bool:
-    return all(file.exists() for file in (BUILT, ENGINE_JAR, WILD_JAR, SOURCES))
+    return all(file.exists() for file in (BUILT, ENGINE_JAR, CLASSROOM_JAR, WILD_JAR, SOURCES))
 
 
 def source_digests() -> dict[str, str]:
@@ -66,9 +67,11 @@ def build_ours() -> None:
     SOURCES.unlink(missing_ok=True)  # a build that fails halfway leaves classes of neither version
     if any(file.endswith("pom.xml") for file in changed):
         shutil.rmtree(JARS, ignore_errors=True)  # Maven adds jars there, but never removes one that is no longer needed
-    if any(file.endswith("pom.xml") or file.startswith("lib/engine/") for file in changed):
-        for folder in ("classes", "maven-status"):  # Maven misses a change in the engine if an earlier run has built it
-            shutil.rmtree(LIBRARY / "target" / folder, ignore_errors=True)
+    # Maven misses a change in a module that an earlier run has built.
+    for module, used in ((LIBRARY, ("lib/engine/",)), (CLASSROOM, ("lib/engine/", "lib/src/"))):
+        if any(file.endswith("pom.xml") or file.startswith(used) for file in changed):
+            for folder in ("classes", "maven-status"):
+                shutil.rmtree(module / "target" / folder, ignore_errors=True)
     remove_stale_resources()
     maven.run(["-Dmaven.test.skip=true", "package"], "library", "the library in lib/ could not be built")
     write_atomically(SOURCES, before)

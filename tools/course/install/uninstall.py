@@ -26,7 +26,8 @@ def ours() -> list[Path]:
     if not OURS:
         return [STATE]  # other courses share the rest
     unpacked = (STATE / "package").read_text(encoding="utf-8").splitlines()[1:] if INSTALLED else []
-    return [artifact.folder(), artifact.folder(artifact.ENGINE_NAME), LIBRARY / "target", LIBRARY / "engine" / "target", WILD / "target",
+    return [artifact.folder(), artifact.folder(artifact.ENGINE_NAME), WILD / "target",
+            *(LIBRARY / module / "target" for module in ("", "engine", "classroom")),
             *(ROOT / name for name in unpacked), *([wheel_library.cache()] if INSTALLED else []), STATE]
 
 

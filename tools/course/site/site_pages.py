@@ -35,7 +35,7 @@ TEMPLATES = Environment(loader=FileSystemLoader(TOOLS / "templates" / "site"), a
 LISTINGS = {"", *(f".{kind}" for kind in "java jsh py go rs c js mjs sh xml toml yml yaml json jsonl edn tla txt".split())}
 # Nothing else is published, whatever links to it: not solutions/ or lessons/, which hold the reference answers, nor anyone's desk.
 PUBLIC = ("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "docs", "notebooks", "exercises", "examples", "lib/src/main",
-          "lib/engine/src/main")
+          "lib/engine/src/main", "lib/classroom/src/main")
 SHARED = ("docs", "examples", "lib")  # what an instructor's course takes from ours, as far as its pages link to it
 GLOSSARY = Path("docs/glossary.md")  # the build writes one for every course
 SHORTEST_SUMMARY, LONGEST_SUMMARY = 60, 200  # characters

@@ -74,7 +74,7 @@ JSZIP = Script("jszip", "3.10.1", "dist/jszip.min.js", "a27502e24894bd7a081df8db
 
 
 def class_path() -> list[Path]:
-    return [kernel.jjava(), library.JAR, *sorted(library.JARS.glob("*.jar"))]
+    return [kernel.jjava(), library.JAR, *sorted(set(library.JARS.glob("*.jar")) - {library.CLASSROOM_JAR})]
 
 
 def download(script: Script) -> bytes:

@@ -12,7 +12,7 @@ from . import printing
 USUAL = {"midterm": ([1, 2, 3], 75), "final": ([1, 2, 3, 4, 5], 120)}  # units, minutes
 MINUTES = range(10, 241)
 MOST_VERSIONS = 8
-# In a key: distsys.see.problem.ProblemSheet.
+# In a key: distsys.classroom.exams.ProblemSheet.
 CHANGE = re.compile(r"A proposed change.*?<code[^>]*>([a-z0-9-]+)</code>")
 
 
@@ -54,7 +54,7 @@ def asked_in_midterms(folder: Path) -> list[str]:
 def main(arguments: list[str]) -> int:
     options = parser().parse_args(arguments)
     usual_units, usual_minutes = USUAL[options.kind]
-    units = " ".join(map(str, sorted(set(options.units or usual_units))))
+    units = sorted(set(options.units or usual_units))
     minutes = usual_minutes if options.minutes is None else options.minutes
     if minutes not in MINUTES:
         raise Failure(f"exam: choose from {MINUTES[0]} to {MINUTES[-1]} minutes.", WRONG_USE)
@@ -65,13 +65,15 @@ def main(arguments: list[str]) -> int:
     seed = printing.seed_of("exam", options.seed)
     folder = printing.private_folder("exam", options.out)
     repeats = asked_in_midterms(folder) if options.kind == "final" else []
-    required, excluded = " ".join(options.required), " ".join(options.excluded + repeats)
-    settings = (f"--units {units} --minutes {minutes}" + f" --with {required}" * bool(required)
-                + f" --without {excluded}" * bool(excluded))
+    required = list(dict.fromkeys(options.required))
+    excluded = list(dict.fromkeys(options.excluded + repeats))
+    chosen = (("units", units), ("minutes", [minutes]), ("with", required), ("without", excluded))
+    settings = " ".join(f"--{name} {' '.join(map(str, words))}" for name, words in chosen if words)
     note = f"Made with {settings} --seed {seed}. Anyone who knows the seed can print this key."
-    versions = printing.generated(
-        "exam", "distsys.problems.Exam", options.title or f"{options.kind.title()} exam", units,
-        str(minutes), str(options.versions), required, excluded, str(seed), note)
+    versions = printing.generated("exam", "distsys.classroom.exams.Exam", {
+        "title": options.title or f"{options.kind.title()} exam", "units": units,
+        "minutes": minutes, "versions": options.versions, "required": required,
+        "excluded": excluded, "seed": seed, "note": note})
     named = dict(zip((f"-{letter}" for letter in ascii_uppercase), versions, strict=False))
     printing.write(folder, options.kind, {name: one["sheet"] for name, one in named.items()},
                    {f"{name}-key": one["key"] for name, one in named.items()}, seed)

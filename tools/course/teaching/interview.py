@@ -1,11 +1,9 @@
 """interview: questions about each student's own answer to a lab. See docs/exams.md."""
 
-from pathlib import Path
-
 from ..base.cli_parser import Parser
-from ..base.failure import WRONG_USE, YES, Failure
+from ..base.failure import YES
 from ..base.paths import ROOT
-from . import printing
+from . import classroom, printing
 
 
 def parser() -> Parser:
@@ -14,8 +12,9 @@ def parser() -> Parser:
     parser.add_argument("submissions", metavar="SUBMISSIONS",
                         help="the folder or .zip of a class, as for grade")
     parser.add_argument("--lab", choices=("41", "46"), help="needed if there are answers to both")
-    parser.add_argument("--layout", choices=("student", "assignment"),
-                        help="whose folders come first, where that cannot be told")
+    parser.add_argument("--layout", choices=classroom.LAYOUTS, help=classroom.LAYOUT_HELP)
+    parser.add_argument("--without-isolation", action="store_true",
+                        help="run students' code even where it can read and change your files")
     parser.add_argument("--out", default="exams", metavar="FOLDER", help="default: exams")
     printing.add_seed(parser)
     return parser
@@ -23,17 +22,13 @@ def parser() -> Parser:
 
 def main(arguments: list[str]) -> int:
     options = parser().parse_args(arguments)
-    place = Path(options.submissions)
-    if not place.is_dir() and not (place.is_file() and place.suffix.lower() == ".zip"):
-        problem = f"{place} is not a folder or a .zip" if place.exists() else f"there is no {place}"
-        raise Failure(f"interview: {problem}; name the submissions of a class.", WRONG_USE)
-    if (place / "week.toml").is_file():
-        raise Failure(f"interview: {place} holds results; name the submissions instead.", WRONG_USE)
+    place = classroom.submissions("interview", options.submissions)
     seed = printing.seed_of("interview", options.seed)
     folder = printing.private_folder("interview", options.out)
-    made = printing.generated("interview", "distsys.judge.submissions.InterviewFolder", str(place),
-                              str(ROOT / "solutions"), str(seed), options.lab or "",
-                              options.layout or "")
+    made = printing.generated("interview", "distsys.classroom.interview.InterviewFolder", {
+        "submissions": str(place), "solutions": str(ROOT / "solutions"), "seed": str(seed),
+        "lab": options.lab, "layout": options.layout,
+        "withoutIsolation": options.without_isolation})
     printing.write(folder, f"lab-{made['lab']}", {"-interviews": made["papers"]},
                    {"-key": made["key"]}, seed)
     return YES

@@ -1,14 +1,15 @@
 """The last check before `site` or `handout` gives the files of an instructor's course to students."""
 
+import os
 import re
 from collections.abc import Iterable
 from pathlib import Path
 
 from ..base.failure import Failure
-from ..base.paths import COMMAND, EXERCISES, shown
+from ..base.paths import COMMAND, COURSE, EXERCISES, SYLLABUS, shown
 from ..base.say import progress
 from ..base.text_files import read_text
-from ..content import contents, lessons, reader_note, times, worked
+from ..content import contents, lessons, reader_note, syllabus, times, worked
 from ..content.markers import refuse_solutions, texts
 
 SOLUTION = re.compile(f"{lessons.BEGIN}(.*?){lessons.END}", re.S)
@@ -20,7 +21,7 @@ def squeezed(code: str) -> str:
 
 
 def inspect(files: Iterable[Path]) -> None:
-    """Refuses a marked solution. An unmarked copy only gets a warning, because a check may need the same code."""
+    """Refuses a marked solution. Also refuses an unmarked copy, unless course.toml allows it: a check may need the same code."""
     answers = {answer: lesson.stem for lesson in lessons.all_lessons() for answer in map(squeezed, SOLUTION.findall(read_text(lesson)))
                if len(answer) >= SHORTEST_ANSWER}
     answers |= {answer: stage.exercise for stage in worked.written(worked.STAGES)
@@ -28,8 +29,11 @@ def inspect(files: Iterable[Path]) -> None:
     for file in files:
         refuse_solutions(file)
         whole = squeezed("".join(texts(file.read_bytes())))
-        for name in sorted({name for answer, name in answers.items() if answer in whole}):
-            progress(f"  warning: students get {shown(file)}, which contains a reference answer of {name}")
+        place = Path(os.path.relpath(file, COURSE)).as_posix()
+        names = sorted({name for answer, name in answers.items() if answer in whole})
+        if names and place not in syllabus.current().public_answers:
+            raise Failure(f"students would get {shown(file)}, which contains a reference answer of {', '.join(names)}; remove it, or "
+                          f'add "{place}" to public_answers = […] at the top of {SYLLABUS}.')
 
 
 def as_written(source: str) -> str:

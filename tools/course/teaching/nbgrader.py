@@ -10,7 +10,7 @@ from pathlib import Path
 
 from ..base.cli_parser import Parser
 from ..base.failure import WRONG_USE, Failure
-from ..base.paths import COURSE, SOLUTIONS, shown
+from ..base.paths import COURSE, SOLUTIONS, TOOLS, shown
 from ..base.say import progress
 from ..base.servers import FORMGRADER_NOTES
 from ..base.steps import ensure
@@ -101,7 +101,14 @@ def release_feedback(arguments: list[str]) -> int:
                   f"--CourseDirectory.student_id_exclude={shlex.quote(','.join(sorted(by_hand)))} to this command.")
 
 
-SUBCOMMANDS = {"autograde": autograde, "formgrade": formgrade, "release_feedback": release_feedback}
+def export(arguments: list[str]) -> int:
+    if any("exporter" in word or "plugin_class" in word for word in arguments):
+        return pass_on(arguments)
+    return subprocess.run([COMMAND, *arguments, "--exporter=unmarked_export.Export"], cwd=COURSE,
+                          env=surroundings() | {"PYTHONPATH": str(TOOLS / "nbgrader")}).returncode
+
+
+SUBCOMMANDS = {"autograde": autograde, "export": export, "formgrade": formgrade, "release_feedback": release_feedback}
 
 
 def main(arguments: list[str]) -> int:

@@ -12,8 +12,9 @@ from ..base.failure import WRONG_USE, Failure
 from ..base.paths import HANDOUT_LIST
 from ..base.process import without_java_options
 from ..base.say import result
-from ..base.steps import write_atomically
 from ..install import jdk, library, setup
+from . import private
+from .classroom import WRITTEN_QUESTIONS
 
 UNITS = ("the problem", "file systems and MapReduce", "gossip", "consensus",
          "consistency and availability")
@@ -46,13 +47,13 @@ def private_folder(verb: str, name: str) -> Path:
     return folder
 
 
-def generated(verb: str, main_class: str, *arguments: str) -> Any:
+def generated(verb: str, main_class: str, request: dict[str, Any]) -> Any:
     """The JSON that one of the library's programs prints. Its messages go to the terminal."""
     setup.library_only()
     # Some locales would format numbers with other digits, even inside an SVG.
     done = subprocess.run([jdk.find().java, jdk.SHORT_LIVED, "-Dstdout.encoding=UTF-8",
                            "-Duser.language=en", "-Duser.country=US", "-cp", library.JAR,
-                           main_class, *arguments],
+                           WRITTEN_QUESTIONS, main_class, json.dumps(request)],
                           stdout=subprocess.PIPE, encoding="utf-8", env=without_java_options())
     if done.returncode == WRONG_USE:
         raise SystemExit(WRONG_USE)  # it has said why
@@ -73,12 +74,10 @@ def free_stem(folder: Path, stem: str, texts: dict[str, str]) -> str:
 
 def write(folder: Path, stem: str, papers: dict[str, str], keys: dict[str, str], seed: int) -> None:
     """`papers` and `keys` map the ending of a file's name to its text."""
-    folder.mkdir(parents=True, exist_ok=True)
     texts = keys | papers  # no paper is ever there without its key
     stem = free_stem(folder, stem, texts)
     files = {ending: folder / f"{stem}{ending}.html" for ending in texts}
-    for ending, text in texts.items():
-        write_atomically(files[ending], text)
+    private.write(folder, {files[ending].name: text for ending, text in texts.items()})
     result(f"for students: {', '.join(str(files[ending]) for ending in papers)}\n"
            f"for you only: {', '.join(str(files[ending]) for ending in keys)} (seed {seed})\n"
            "Open them in a browser to print them, or to save them as PDFs.")

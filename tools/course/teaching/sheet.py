@@ -16,6 +16,6 @@ def parser() -> Parser:
 def main(arguments: list[str]) -> int:
     options = parser().parse_args(arguments)
     seed, folder = printing.seed_of("sheet", options.seed), printing.private_folder("sheet", options.folder)
-    both = printing.generated("sheet", "distsys.problems.UnitSheet", str(options.unit), str(seed))
+    both = printing.generated("sheet", "distsys.classroom.exams.UnitSheet", {"unit": options.unit, "seed": seed})
     printing.write(folder, f"unit-{options.unit}", {"-problems": both["sheet"]}, {"-key": both["key"]}, seed)
     return YES

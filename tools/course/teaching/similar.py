@@ -1,6 +1,6 @@
 """./course similar: which answers of a class resemble each other, or what is public: docs/similar.md.
 
-The library writes the answers as Java files (distsys.judge.submissions.Texts), JPlag compares them in a process of its own
+The library writes the answers as Java files (distsys.classroom.similar.Texts), JPlag compares them in a process of its own
 (tools/similar/), similar_pages writes what an instructor reads.
 """
 
@@ -15,12 +15,12 @@ from typing import Any
 
 from ..base.cli_parser import Parser
 from ..base.failure import NO, WRONG_USE, YES, Failure
-from ..base.paths import COMMAND, EXERCISES, LESSONS, LIBRARY, OURS, ROOT, SCRATCH, TOOLS, shown
+from ..base.paths import COMMAND, COURSE, LIBRARY, OURS, ROOT, SCRATCH, TOOLS, shown
 from ..base.process import without_java_options
 from ..base.say import counted, progress, result
 from ..base.steps import Step, digest, ensure, exclusively
 from ..install import jdk, library, maven, setup
-from . import similar_pages
+from . import classroom, similar_pages
 from .similar_pages import Exercise, Pair, Text
 
 HERE = TOOLS / "similar"
@@ -63,7 +63,7 @@ def parser() -> Parser:
     parser.add_argument("folder", help=f"submissions, as {COMMAND} grade reads them")
     parser.add_argument("--out", help="where index.html and a page for each exercise go; without it FOLDER-similar")
     parser.add_argument("--exercise", action="append", default=[], help="only this one, such as 15-lock; may be repeated")
-    parser.add_argument("--layout", choices=("student", "assignment"), help="whose folders come first, where that cannot be told")
+    parser.add_argument("--layout", choices=classroom.LAYOUTS, help=classroom.LAYOUT_HELP)
     parser.add_argument("--json", action="store_true", help="one JSON line a pair on stdout")
     parser.add_argument_group(
         "exit codes",
@@ -118,19 +118,22 @@ def read(work: Path, identity: str, known: dict[str, dict[str, str]]) -> Exercis
                   [((a[0], a[1]), (b[0], b[1])) for a, b in pair["matches"]], not pair["second"].startswith("class/"), pair["shown"])
              for pair in found["public"] + found["pairs"]]
     own: dict[str, int] = {}  # by student: the longest of their answers
-    for place, tokens in found["own"].items():
+    too_small = {place: 0 for place, state in found["skipped"].items() if state == "TOO_SMALL"}  # JPlag's SubmissionState
+    for place, tokens in (found["own"] | too_small).items():
         if place.startswith("class/"):
             own[known[place]["student"]] = max(tokens, own.get(known[place]["student"], 0))
     return Exercise(identity, pairs, found["usual"], found["compared"],
                     sorted(student for student, tokens in own.items() if tokens < found["shortest"]),
                     sorted(tokens for tokens in own.values() if tokens >= found["shortest"]),
-                    [known[place]["place"] for place in found["skipped"]])
+                    [known[place]["place"] for place in found["skipped"] if place not in too_small])
 
 
-def compare(folder: Path, options: Sequence[str], work: Path) -> tuple[list[Exercise], dict[str, str], bool]:
-    """The exercises; what was not compared, by its place, and why; and whether some of that should have been."""
-    java("the submissions could not be read", "-cp", library.JAR, "distsys.judge.submissions.Texts",
-         folder, work, EXERCISES, LESSONS, *["--borrows", str(ROOT)] * (not OURS), *options)
+def compare(folder: Path, asked: Sequence[str], layout: str | None, work: Path) -> tuple[list[Exercise], dict[str, str]]:
+    """The exercises; and what was not compared, by its place, and why."""
+    order = {"submissions": str(folder), "out": str(work), "courses": [str(ROOT)] * (not OURS) + [str(COURSE)], "asked": asked,
+             "layout": layout}
+    java("the submissions could not be read", "-cp", library.JAR, classroom.WRITTEN_QUESTIONS, "distsys.classroom.similar.Texts",
+         json.dumps(order))
     index = json.loads((work / "index.json").read_text(encoding="utf-8"))
     known = {identity: texts for identity, texts in index["exercises"].items() if any("student" in text for text in texts.values())}
     students = {text["student"] for texts in known.values() for text in texts.values() if "student" in text}
@@ -147,23 +150,21 @@ def compare(folder: Path, options: Sequence[str], work: Path) -> tuple[list[Exer
              *(work / identity for identity in known))
     exercises = [read(work, identity, texts) for identity, texts in known.items()]
     unparsed = {place: "it cannot be parsed as Java" for exercise in exercises for place in exercise.unparsed}
-    return exercises, index["unread"] | unparsed, bool(unparsed) or index["incomplete"]
+    return exercises, index["unread"] | unparsed
 
 
 def main(arguments: list[str]) -> int:
     options = parser().parse_args(arguments)
-    folder = Path(options.folder)
-    if not folder.is_dir():
-        raise Failure(f"similar: {folder} is not a folder of submissions.", WRONG_USE)
-    out = Path(options.out) if options.out else folder.absolute().with_name(f"{folder.absolute().name}-similar")
+    folder = classroom.submissions("similar", options.folder)
+    name = folder.absolute().name if folder.is_dir() else folder.stem
+    out = Path(options.out) if options.out else folder.absolute().with_name(f"{name}-similar")
     if out.exists() and not out.is_dir():
         raise Failure(f"similar: {out} is a file; name a folder for the pages with --out.", WRONG_USE)
     setup.library_only()
     with exclusively():
         ensure([STEP])
-    words = [word for exercise in options.exercise for word in ("--exercise", exercise)]
     with tempfile.TemporaryDirectory(prefix="distsys-similar-") as work:
-        exercises, unread, incomplete = compare(folder, words + (["--layout", options.layout] if options.layout else []), Path(work))
+        exercises, unread = compare(folder, options.exercise, options.layout, Path(work))
     for place, why in sorted(unread.items()):
         progress(f"similar: not compared: {place}: {why.removesuffix('.')}")
     similar_pages.write(out, exercises, unread)
@@ -172,4 +173,4 @@ def main(arguments: list[str]) -> int:
             for pair in exercise.pairs:
                 result(json.dumps({"exercise": exercise.id, **pair.row()}, ensure_ascii=False))
     progress(f"similar: {out / 'index.html'}")
-    return NO if incomplete else YES
+    return NO if unread else YES

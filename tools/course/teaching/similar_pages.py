@@ -7,7 +7,7 @@ from html import escape
 from pathlib import Path
 
 from ..base.say import counted
-from ..base.steps import write_atomically
+from . import private
 
 Lines = tuple[int, int]  # the first and the last one, from 1
 SHORTEST_LINE = 4  # letters: braces are in every text
@@ -129,7 +129,6 @@ def exercise_page(exercise: Exercise) -> str:
 def write(out: Path, exercises: list[Exercise], unread: dict[str, str]) -> None:
     rows = []
     for exercise in exercises:
-        write_atomically(out / f"{exercise.id}.html", exercise_page(exercise))
         most = max(exercise.pairs, key=lambda pair: pair.similarity, default=None)
         public = sum(pair.public for pair in exercise.pairs)
         numbers = (len(exercise.pairs) - public, public, percent(exercise.usual), percent(most.similarity) if most else "")
@@ -140,4 +139,5 @@ def write(out: Path, exercises: list[Exercise], unread: dict[str, str]) -> None:
     if unread:
         lines = [f"<li>{escape(place)}: {escape(why)}</li>" for place, why in sorted(unread.items())]
         body.append(f"<h2>Not compared</h2><ul>{''.join(lines)}</ul>")
-    write_atomically(out / "index.html", page("Similar answers", body))
+    pages = {f"{exercise.id}.html": exercise_page(exercise) for exercise in exercises}
+    private.write(out, pages | {"index.html": page("Similar answers", body)})

@@ -9,7 +9,7 @@ from unittest import mock
 from course.base import deadline
 from course.base.failure import Failure
 from course.base.jobs import Done, Job, Result
-from course.base.paths import ENGINE, LIBRARY, SOLUTIONS, WILD
+from course.base.paths import CLASSROOM, ENGINE, LIBRARY, SOLUTIONS, WILD
 from course.checks import browser, budget, compiled_tests, library_tests, test, test_parts
 from course.content import lessons
 
@@ -27,7 +27,8 @@ class Choice(unittest.TestCase):
         self.enterContext(mock.patch.object(browser.shutil, "which", lambda name: name))
 
     def test_ci_runs_every_test_class_and_only_grading_and_slow_ones_wait_for_it(self):
-        files = {file.stem for module in (ENGINE, LIBRARY) for file in module.glob("src/test/java/**/*Test.java")} - {"GradersTest"}
+        files = {file.stem for module in (ENGINE, LIBRARY, CLASSROOM)
+                 for file in module.glob("src/test/java/**/*Test.java")} - {"GradersTest"}
         usual, chosen = test.of_everything(False, False), test.of_everything(True, False)
         java = names(chosen, "library") | names(chosen, "grading") - set(test_parts.GRADE_CLASSES)
         self.assertEqual({name.rpartition(".")[2] for name in java}, files)
@@ -61,7 +62,7 @@ class Choice(unittest.TestCase):
         self.assertIn("exercise.snapshot.SnapshotGradersTest", names(chosen, "library"))
         self.assertEqual({name for name in names(chosen, "library") if ".snapshot." not in name}, {"judge.grade.StagesTest"})
         self.assertEqual(names(chosen, "assignments"), {"compare the generated files"})
-        self.assertIn("judge.submissions.ReferenceAnswersTest", names(chosen, "grading"))
+        self.assertIn("classroom.ReferenceAnswersTest", names(chosen, "grading"))
         for part in ("lessons", "solutions"):
             self.assertTrue(any("16-" in name for name in names(chosen, part)), part)
 

@@ -87,6 +87,8 @@ class OwnCourse(CommandTest):
         self.course("nbgrader", "autograde", WRITTEN, "--create")
 
     def mark(self):
+        self.course("nbgrader", "export")
+        self.assertRegex(self.read("grading/grades.csv"), rf"{WRITTEN},.*,ann,.*,,0\.0,,5\.0")
         with self.serving("nbgrader", "formgrade") as formgrader:
             self.assertIn("still running", self.course("uninstall", code=1).stderr)
             self.assertIn("Manual Grading", formgrader.text("/formgrader/gradebook"))

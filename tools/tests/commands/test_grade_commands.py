@@ -13,7 +13,7 @@ from .test_learner_commands import ANSWER
 WORKSHEET = """\
 Identifier,Full name,Status,Grade,Maximum grade,Last modified (submission),Last modified (grade)
 Participant 11,Ada Amsel,Submitted for grading,,60,"Friday, 18 December 2026, 4:00 PM",-
-Participant 12,Bruno Birke,Submitted for grading,,60,"Saturday, 19 December 2026, 4:00 PM",-
+Participant 12,Bruno Birke,Submitted for grading - 22 hours late,,60,"Saturday, 19 December 2026, 4:00 PM",-
 Participant 13,Cleo Cedar,Submitted for grading,,60,"Friday, 18 December 2026, 4:00 PM",-
 """
 
@@ -47,7 +47,7 @@ class Week(CommandTest):
                            "--exercise", "00-first-cell", "--exercise", "15-reading",
                            "--due", "2026-12-18T18:00", "--time-zone", "Asia/Tokyo", code=1).stderr
         self.assertIn("work.zip: it unpacks to more than 200 MB", said)
-        self.assertEqual(self.grades(), ["", "9", ""])
+        self.assertEqual(self.grades(), ["9"])
         self.assertIn("It is partial.", self.read("week 3/written/15-reading.html"))
 
         self.write("saved.csv", "student,exercise,points,comment\nAda Amsel,15-reading,4,Good.\n")

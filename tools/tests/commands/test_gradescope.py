@@ -30,7 +30,7 @@ class Autograder(CommandTest):
     @covers("gradescope")
     def test_a_right_answer_beside_an_empty_file_gets_its_points(self) -> None:
         done = self.course("gradescope", "00-first-cell", "--cohort", "it's $secret", "--out", self.zip)
-        self.assertIn("worth 1 point.", done.stdout)
+        self.assertIn("worth 1 point, and choose at least 2 GB and a timeout of 40 minutes", done.stdout)
         (self.folder / "jdk").symlink_to(jdk.find().home)
         (self.folder / "submission").mkdir()
         (self.folder / "submission/MyCount.java").write_text(ANSWER)
@@ -44,4 +44,4 @@ class Autograder(CommandTest):
         gradescope.write(self.zip, self.folder / "distsys.jar", [])
         results = self.results()
         self.assertNotIn("score", results)
-        self.assertIn("The grader failed", results["output"])
+        self.assertIn("The grader could not run", results["output"])

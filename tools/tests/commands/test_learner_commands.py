@@ -52,14 +52,12 @@ class Learner(CommandTest):
     def test_a_due_exercise_without_marks_is_reported(self):
         self.write("class/ann/15-lock/15-lock.ipynb", "")
         said = self.course("grade", "class", "--exercise", "00-first-cell", "--exercise", "15-lock", code=1).stderr
-        self.assertRegex(said, r"15-lock has no marks: replace the answers .* with --mark\.")
-        said = self.course("grade", "class", "--exercise", "44-vote", code=1).stderr
-        self.assertIn("no answer to 00-first-cell was found", said)
-        self.assertRegex(said, "15-lock has no marks: .* use --drop 15-lock")
+        self.assertIn('ann has no mark for 15-lock; give one with --mark "ann/15-lock=POINTS"', said)
+        self.assertIn("no one has answered 00-first-cell. If it is not due, use --drop 00-first-cell", said)
 
     def test_a_late_penalty_without_a_deadline_gets_a_warning(self):
         self.write("class/ann/00-first-cell.ipynb", "")
-        self.assertIn("no effect without --due", self.course("grade", "class", "--late", "10", code=1).stderr)
+        self.assertIn("no one is late; --due sets one", self.course("grade", "class", "--late", "10", code=1).stderr)
 
     @covers("review")
     def test_review_asks_about_a_lesson_that_was_read(self):

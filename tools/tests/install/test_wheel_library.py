@@ -18,13 +18,13 @@ class TwoClones(unittest.TestCase):
 
     def maven(self):
         self.builds += 1
-        for file in (library.BUILT, library.ENGINE_JAR, library.WILD_JAR, library.SOURCES):
+        for file in (library.BUILT, library.ENGINE_JAR, library.CLASSROOM_JAR, library.WILD_JAR, library.SOURCES):
             write_atomically(file, json.dumps(library.source_digests()))
 
     def wheel(self, source):
         root = Path(self.enterContext(tempfile.TemporaryDirectory())).resolve()
         places = {name: root / getattr(library, name).relative_to(library.ROOT)
-                  for name in ("BUILT", "ENGINE_JAR", "JARS", "WILD_JAR", "SOURCES")}
+                  for name in ("BUILT", "ENGINE_JAR", "JARS", "CLASSROOM_JAR", "WILD_JAR", "SOURCES")}
         with (mock.patch.multiple(library, build=self.maven, source_digests=lambda: {"A.java": source}, **places),
               mock.patch.multiple(artifact, COORDINATES=root / "lib/target/coordinates.json", dependencies=list),
               mock.patch.object(wheel_library, "ROOT", root)):

@@ -171,13 +171,20 @@ class Publishing(unittest.TestCase):
         self.assertEqual([file.name for file in search([self.top / "out"], solutions)],
                          ["a.jar", "cells.json", "pack.bin", "page.html", "run.json"])
 
-    def test_a_copy_of_a_stage_gets_a_warning(self):
+    def test_a_copy_of_a_stage_stops_it_unless_it_is_meant_to_be_public(self):
         self.write({"docs/b.md": STAGE})
         self.assertIn("docs/b.md, which contains a reference answer of 90-greet", self.handout())
+        self.assertEqual(self.files("out"), {})
+        self.write({"course.toml": 'title = "T"\npublic_answers = ["docs/b.md"]'})
+        self.addCleanup(tool("content.syllabus").current.cache_clear)
+        tool("content.syllabus").current.cache_clear()
+        self.handout()
+        self.assertIn("docs/b.md", self.files("out"))
 
     def test_copies_of_answers_and_stale_builds_are_caught(self):
         self.write({"checks/A.java": ANSWER})
         self.assertIn("checks/A.java, which contains a reference answer", self.handout())
+        self.write({"checks/A.java": ""})
         with zipfile.ZipFile(self.top / "docs/a.zip", "w", zipfile.ZIP_DEFLATED) as archive:
             archive.writestr("copy.java", LESSON)
         self.assertIn("docs/a.zip would go to students", self.handout())

@@ -13,7 +13,7 @@ from course.base.failure import Failure
 from course.teaching import similar
 
 ID = "15-lamport-clock"
-# As distsys.judge.submissions.Texts and tools/similar/Compare.java wrote them for these texts.
+# As distsys.classroom.similar.Texts and tools/similar/Compare.java wrote them for these texts.
 ANN = """class LamportClock implements LogicalClock {
     long time = 0;
 
@@ -26,7 +26,7 @@ ANN = """class LamportClock implements LogicalClock {
 TEXTS = {"class/0001": ANN, "class/0002": ANN.replace("next", "n"), "class/0003": "class LamportClock {", "class/0004": ANN,
          "class/0005": ANN, "class/0006": ANN, "public/lesson": ANN,
          "given": "class LamportClock implements LogicalClock {\n    long time = 0;\n}"}
-INDEX = {"layout": "STUDENT/ASSIGNMENT", "unread": {"eve.pdf": "it is no notebook"}, "incomplete": False,
+INDEX = {"layout": "STUDENT/ASSIGNMENT", "unread": {"eve.pdf": "it is no notebook"},
          "exercises": {ID: {"class/0001": {"student": "ann", "place": "ann/a.ipynb"},
                             "class/0002": {"student": "<b>Zoë", "place": "zoe/a.ipynb"},
                             "class/0003": {"student": "cid", "place": "cid/a.ipynb"},
@@ -42,8 +42,8 @@ def pair(first: str, second: str, similarity: float = 1.0, shown: bool = True) -
 
 
 RESULT = {"given": {"class/0001": [], "class/0002": [[1, 1]]}, "shortest": 9, "compared": 3, "usual": 0.4,
-          "skipped": {"class/0003": "CANNOT_PARSE"},
-          "own": {"class/0001": 16, "class/0002": 16, "class/0004": 0, "class/0005": 0, "class/0006": 16, "public/lesson": 13},
+          "skipped": {"class/0003": "CANNOT_PARSE", "class/0005": "TOO_SMALL"},
+          "own": {"class/0001": 16, "class/0002": 16, "class/0004": 0, "class/0006": 16, "public/lesson": 13},
           "pairs": [pair("class/0001", "class/0002"), pair("class/0002", "class/0006", 0.9, False)],
           "public": [pair("class/0001", "public/lesson", 0.75)]}
 AUTHORS: dict[str, str] = {}
@@ -51,8 +51,8 @@ AUTHORS: dict[str, str] = {}
 
 def java(what: str, *words: str | Path) -> None:
     """In the place of both programs."""
-    if "distsys.judge.submissions.Texts" in words:
-        work = Path(words[words.index("distsys.judge.submissions.Texts") + 2])
+    if "distsys.classroom.similar.Texts" in words:
+        work = Path(json.loads(str(words[-1]))["out"])
         (work / "index.json").write_text(json.dumps(INDEX), encoding="utf-8")
         for place, text in TEXTS.items():
             (work / ID / place).mkdir(parents=True)
@@ -109,6 +109,12 @@ class Similar(unittest.TestCase):
         self.run_it()
         self.assertEqual(self.page(f"{ID}.html").count("class='both'"), 2)
         self.assertIn("1 more pair of the same students", self.page(f"{ID}.html"))
+
+    def test_the_pages_are_private(self) -> None:
+        self.run_it()
+        pages = self.folder / "class-similar"
+        self.assertEqual([file.stat().st_mode & 0o777 for file in (pages, pages / "index.html")], [0o700, 0o600])
+        self.assertEqual(self.page(".gitignore"), "*\n")
 
     def test_wrong_use(self) -> None:
         (self.folder / "file").write_text("")

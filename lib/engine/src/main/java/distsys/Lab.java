@@ -324,7 +324,7 @@ public final class Lab {
         return Grader.isReference(answer) ? Grader.refused(exercise, answer) : Grader.visible(exercise, answer);
     }
 
-    /** The check that counts. The report is printed; the value is the points, as nbgrader reads them. */
+    /** The check that counts. The report is printed; the value is the points, for an autograder to read. */
     public static int submit(String exercise, Class<?> answer) {
         Report report = Grader.isReference(answer) ? Grader.refused(exercise, answer) : Grader.submission(exercise, answer);
         String judged = Grader.judged(answer);

@@ -40,25 +40,25 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /** All kinds of generated problems. */
-final class Catalog {
+public final class Catalog {
 
     /** For a run or an argument in the student's own words. */
-    static final int ARGUED_MINUTES = 9;
+    public static final int ARGUED_MINUTES = 9;
     private static final String VARIANTS = "variants-";
 
     /**
      * @param unit    of the main route, counted from 1
      * @param minutes that one problem takes on paper, by our estimate
      */
-    record Kind(String id, String title, int unit, int minutes, Generator<?>... forms) {
+    public record Kind(String id, String title, int unit, int minutes, Generator<?>... forms) {
 
         /** Whether its forms are proposed changes, each of which is a single problem. */
-        boolean isArgued() {
+        public boolean isArgued() {
             return id.startsWith(VARIANTS);
         }
 
         /** This many different problems, or all if there are fewer. The forms take turns, from the seed modulo their number. */
-        Deck deal(long seed, int count) {
+        public Deck deal(long seed, int count) {
             var seeds = new SplittableRandom(seed);
             var problems = new LinkedHashMap<String, Problem>();
             while (problems.size() < (isArgued() ? Math.min(count, forms.length) : count)) {
@@ -71,7 +71,7 @@ final class Catalog {
     }
 
     /** In the order of the route. Saved progress has the ids. */
-    static final List<Kind> ALL = List.of(
+    public static final List<Kind> ALL = List.of(
             new Kind("retries", "Break the duplicate filter", 1, 6, new Retries()),
             new Kind("timeouts", "Dead or slow?", 1, 7, new Timeouts()),
             new Kind("clock-offset", "How wrong is this clock?", 1, 6, new ClockOffset()),
@@ -109,12 +109,12 @@ final class Catalog {
     private Catalog() {}
 
     /** @throws IllegalArgumentException if no kind has this id */
-    static Kind named(String id) {
+    public static Kind named(String id) {
         return ALL.stream().filter(kind -> kind.id().equals(id)).findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("There is no problem \"" + id + "\"; choose from " + ids() + "."));
     }
 
-    static List<String> ids() {
+    public static List<String> ids() {
         return ALL.stream().map(Kind::id).toList();
     }
 

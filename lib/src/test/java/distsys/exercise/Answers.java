@@ -1,7 +1,7 @@
 package distsys.exercise;
 
 import distsys.judge.grade.Exercise;
-import distsys.judge.submissions.Reference;
+import distsys.judge.source.Reference;
 import java.lang.reflect.Constructor;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import distsys.judge.grade.Exercises;
 import distsys.judge.grade.Grader;
 import distsys.judge.grade.Report;
 import distsys.judge.grade.Verdict;
-import distsys.judge.submissions.Reference;
+import distsys.judge.source.Reference;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;

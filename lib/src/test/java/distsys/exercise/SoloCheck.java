@@ -15,7 +15,7 @@ import distsys.judge.grade.Report;
 import distsys.judge.grade.Scope;
 import distsys.judge.grade.Trials;
 import distsys.judge.grade.Verdict;
-import distsys.judge.submissions.Reference;
+import distsys.judge.source.Reference;
 import distsys.model.Node;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,7 +9,7 @@ import distsys.judge.grade.Exercises;
 import distsys.judge.grade.Grader;
 import distsys.judge.grade.Report;
 import distsys.judge.grade.SearchAlone;
-import distsys.judge.submissions.Reference;
+import distsys.judge.source.Reference;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;

@@ -11,7 +11,7 @@ import distsys.judge.grade.Grader;
 import distsys.judge.grade.Report;
 import distsys.judge.grade.Scope;
 import distsys.judge.grade.Verdict;
-import distsys.judge.submissions.Reference;
+import distsys.judge.source.Reference;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import distsys.algo.oncall.Handover;
 import distsys.exercise.oncall.OnCall;
 import distsys.judge.grade.Exercises;
-import distsys.judge.submissions.Reference;
+import distsys.judge.source.Reference;
 import distsys.outage.Action;
 import distsys.outage.Shift;
 import java.lang.reflect.Method;

@@ -37,7 +37,7 @@ import org.dflib.jjava.jupyter.kernel.display.DisplayData;
  */
 public final class Evaluation {
 
-    /** A cell that gives marks. nbgrader takes anything on stderr for a failed cell, so there it all goes to stdout. */
+    /** A cell that gives marks. An autograder may take anything on stderr for a failed cell, so there it all goes to stdout. */
     private static final Pattern MARKED = Pattern.compile("\\bsubmit\\s*\\(\\s*\"");
     /** {@code display(x)} returns a random id, which is nobody's result even where it stands last. */
     private static final Pattern DISPLAY_LAST = Pattern.compile("(?m)^\\s*display\\(.*\\)\\s*;?\\s*\\z");

@@ -75,8 +75,8 @@ final class Overloads {
         }
         String name = Pattern.quote(old.name());
         String declaration = old.kind() == Snippet.Kind.TYPE_DECL
-                ? "\\b(class|record|enum|interface)\\s+" + name : name + "\\s*[=;,\\[]|" + name + "\\s*$";
-        return Pattern.compile(declaration, Pattern.MULTILINE).matcher(CellSources.code(code)).find();
+                ? "\\b(class|record|enum|interface)\\s+" + name : "(?<![\\p{L}\\p{N}_$.])" + name + "\\s*([=;,\\[]|$)";
+        return Pattern.compile(declaration, Pattern.MULTILINE).matcher(outsideBraces(code)).find();
     }
 
     /** Names the old overloads that it was not safe to drop. */
@@ -139,6 +139,12 @@ final class Overloads {
 
     /** Of each such method, as in "int,List<String>". JShell's parser would cost a compilation. */
     private static List<String> parameterTypes(String text, String name) {
+        return Pattern.compile("[\\s>\\]]" + Pattern.quote(name) + "\\s*\\(([^()]*)\\)\\s*(?:throws[^{;]*)?\\{")
+                .matcher(outsideBraces(text)).results()
+                .map(header -> header.group(1).replaceAll("\\bfinal\\s|(?<=[^\\s,<])\\s+[\\p{L}\\p{N}_$]+\\s*(?=,|$)|\\s", "")).toList();
+    }
+
+    private static String outsideBraces(String text) {
         var outside = new StringBuilder();
         int depth = 0;
         for (char c : CellSources.code(text).toCharArray()) {
@@ -146,7 +152,6 @@ final class Overloads {
             if (c == '{') depth++;
             if (c == '}') depth--;
         }
-        return Pattern.compile("[\\s>\\]]" + Pattern.quote(name) + "\\s*\\(([^()]*)\\)\\s*(?:throws[^{;]*)?\\{").matcher(outside).results()
-                .map(header -> header.group(1).replaceAll("\\bfinal\\s|(?<=[^\\s,<])\\s+[\\p{L}\\p{N}_$]+\\s*(?=,|$)|\\s", "")).toList();
+        return outside.toString();
     }
 }

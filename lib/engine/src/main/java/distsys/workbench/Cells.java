@@ -2,7 +2,7 @@ package distsys.workbench;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import distsys.judge.submissions.JavaFiles;
+import distsys.judge.source.SavedText;
 import distsys.model.Node;
 import distsys.run.CellSources;
 import distsys.run.Imports;
@@ -66,7 +66,7 @@ public final class Cells {
     /** Adds a notebook, a lesson, or a Java file as one cell. Errors will begin with {@code label}, which may be empty. */
     public void add(Path file, String label) throws IOException {
         boolean isNotebook = file.toString().endsWith(".ipynb");
-        String text = isNotebook ? "" : JavaFiles.text(Files.readAllBytes(file));
+        String text = isNotebook ? "" : SavedText.of(Files.readAllBytes(file));
         if (isNotebook || isLesson(text)) {
             String prefix = label.isEmpty() ? "cell " : label + ", cell ";
             add(isNotebook ? notebook(file) : List.of(LESSON.split(text)), i -> prefix + (i + 1));

@@ -25,7 +25,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * <ul>
  *   <li>{@code trace.Canon} writes its text.
  *   <li>{@code run.wire.Codec}, {@code run.live.Values}, {@code run.maelstrom.Stored} and
- *       {@code judge.submissions.Wire} encode it. They share {@code trace.records.RecordType}.
+ *       {@code classroom.sandbox.Wire} encode it. They share {@code trace.records.RecordType}.
  *   <li>The explorer and {@code serve} each have an {@code Encoder} of their own.
  *   <li>{@code DeepCopy}, {@code Copier}, {@code Transfer} and {@code Freezer} copy it.
  * </ul>

@@ -8,7 +8,7 @@ import distsys.exercise.Answers;
 import distsys.exercise.Mutant;
 import distsys.exercise.ProbedMutants;
 import distsys.judge.progress.Progress;
-import distsys.judge.submissions.Reference;
+import distsys.judge.source.Reference;
 import distsys.run.Imports;
 import distsys.run.tape.ProbedCode;
 import distsys.see.touch.Responders;

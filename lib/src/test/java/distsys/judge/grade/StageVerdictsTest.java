@@ -8,7 +8,7 @@ import distsys.algo.locking.Shard;
 import distsys.algo.locking.Txn;
 import distsys.exercise.Answers;
 import distsys.judge.progress.Progress;
-import distsys.judge.submissions.Reference;
+import distsys.judge.source.Reference;
 import distsys.model.NodeId;
 import distsys.run.Prints;
 import distsys.see.view.View;

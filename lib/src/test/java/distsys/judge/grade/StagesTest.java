@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import distsys.Depth;
 import distsys.exercise.Answers;
 import distsys.judge.progress.Progress;
-import distsys.judge.submissions.Reference;
+import distsys.judge.source.Reference;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.algo.replica.Replica;
 import distsys.judge.progress.Progress;
-import distsys.judge.submissions.Reference;
+import distsys.judge.source.Reference;
 import distsys.model.NodeId;
 import java.nio.file.Path;
 import java.util.ArrayList;

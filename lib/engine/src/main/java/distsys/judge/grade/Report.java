@@ -48,6 +48,12 @@ public record Report(String exercise, String title, Scope scope, List<Finding> f
         return findings.stream().mapToInt(Finding::points).sum();
     }
 
+    /** What is wrong, in a line; empty if all properties hold. */
+    public String why() {
+        if (!problem().isEmpty()) return problem();
+        return failure() == null ? "" : failure().shownHeadline() + " " + failure().detail();
+    }
+
     /**
      * Of the properties that do not hold the one that is told: the first whose run can be read, else the one with the shortest run; null if
      * all hold.

@@ -7,12 +7,17 @@ import distsys.judge.grade.Grader;
 import distsys.judge.grade.LearnersFault;
 import distsys.judge.grade.Report;
 import distsys.judge.grade.Verdict;
+import distsys.judge.source.Definitions;
+import distsys.judge.source.JavaFiles;
+import distsys.judge.source.Notebook;
+import distsys.judge.source.Work;
 import distsys.model.Steps;
 import distsys.run.CellSources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -63,7 +68,7 @@ public final class CheckFile {
                 if (told != null && report.problem().isEmpty() && report.failure() != null) EditorCheck.tell(told, report.failure());
                 if (hint) report.hint();                            // the text has all hints that are uncovered
                 System.out.println(json
-                        ? new ObjectMapper().writeValueAsString(Result.of("", "", "", exercise, report, List.of(), "").row())
+                        ? new ObjectMapper().writeValueAsString(row(exercise, report))
                         : report.text() + "\n");
                 if (solution) System.out.println(report.solution());
             }
@@ -74,6 +79,18 @@ public final class CheckFile {
             System.err.println("grade: " + wrong.getMessage());
             System.exit(WRONG_USE);
         }
+    }
+
+    /** For {@code --json}, with the keys that a class's rows have too. */
+    private static Map<String, Object> row(Exercise exercise, Report report) {
+        var row = new LinkedHashMap<String, Object>();
+        row.put("exercise", exercise.id());
+        row.put("verdict", report.verdict().name().toLowerCase(Locale.ROOT));
+        row.put("points", report.verdict() == Verdict.FAULT ? null : report.points());
+        row.put("outOf", report.outOf());
+        row.put("why", report.why());
+        row.put("notes", List.of());
+        return row;
     }
 
     /** The check of this class, as a cell would run it. */
@@ -103,7 +120,7 @@ public final class CheckFile {
     }
 
     /** A class of a project may need the others of it; a file that lies anywhere stands for itself. */
-    static Work work(Path given) throws IOException {
+    public static Work work(Path given) throws IOException {
         Path file = given.toAbsolutePath().normalize();
         if (!Files.isDirectory(file) && file.toString().toLowerCase(Locale.ROOT).endsWith(".ipynb")) return Notebook.read(file);
         Path root = Files.isDirectory(file) ? file : file.getParent();

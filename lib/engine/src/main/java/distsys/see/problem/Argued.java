@@ -43,7 +43,7 @@ public final class Argued extends Part {
         return "Give a run that breaks the guarantee, or argue why none exists.";
     }
 
-    @Override String partialCredit() {
+    @Override public String partialCredit() {
         return "For a proposed change, the right verdict with an incomplete run or argument can "
                 + "earn some points, but a verdict alone earns none.";
     }

@@ -65,7 +65,7 @@ public final class Choice extends Part {
         return isSingle ? offered() : Stream.concat(offered().stream(), Stream.of("None of them")).toList();
     }
 
-    @Override String partialCredit() {
+    @Override public String partialCredit() {
         return isSingle ? "" : "If a part says “Choose all that apply”, you earn half if ticking or clearing one box makes your "
                 + "answer right. But a wrong answer earns nothing if you tick no box, if you tick “None of them”, or if you tick every "
                 + "box except “None of them”.";

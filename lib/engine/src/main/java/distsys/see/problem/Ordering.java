@@ -126,7 +126,7 @@ public final class Ordering extends Part {
         return answer().size() < steps.size();
     }
 
-    @Override String partialCredit() {
+    @Override public String partialCredit() {
         return !hasSpareSteps() ? "" : "If a part says “Number the steps that you need”, your run ends as soon as it reaches the goal. "
                 + "Any later steps are ignored.";
     }

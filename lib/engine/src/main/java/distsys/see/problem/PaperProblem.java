@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
  * A problem as HTML without scripts. A cell's output shows it too, so its styles are inline: an
  * untrusted notebook keeps no others.
  */
-final class PaperProblem {
+public final class PaperProblem {
 
     private static final int LINES_TO_ARGUE = 13;
     /** As many right orders as fit across a page, beside the steps. */
@@ -22,12 +22,12 @@ final class PaperProblem {
     private PaperProblem() {}
 
     /** @param points of the whole problem; 0 for none */
-    static String toSolve(Problem problem, int points) {
+    public static String toSolve(Problem problem, int points) {
         return written(problem, points, (part, _) -> part instanceof Argued
                 ? Printout.lines(LINES_TO_ARGUE) : paragraph(blanks(part)));
     }
 
-    static String withAnswers(Problem problem, int points) {
+    public static String withAnswers(Problem problem, int points) {
         return written(problem, points, (part, worth) -> switch (part) {
             case Ordering ordering -> orders(ordering) + paragraph(explanation(part));
             case Argued argued -> answer(part) + argued.runHtml() + rubric(argued, worth);

@@ -39,7 +39,7 @@ public abstract sealed class Part permits Choice, Typed, Ordering, Argued {
     }
 
     /** An exam's rule for parts of this form, which must reveal no more than its instruction; empty if they are all or nothing. */
-    String partialCredit() {
+    public String partialCredit() {
         return "";
     }
 

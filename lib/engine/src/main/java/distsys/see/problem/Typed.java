@@ -126,7 +126,7 @@ public final class Typed extends Part {
         return form == Form.SET ? "List them in any order, or write “none”." : "";
     }
 
-    @Override String partialCredit() {
+    @Override public String partialCredit() {
         return form != Form.SET ? "" : "If a part says “List them in any order”, and the right list has three or more items, you earn "
                 + "half if changing, adding or removing one item makes yours right.";
     }

@@ -1,0 +1,2 @@
+/** Tables, digests, and files that only their owner may read. */
+package distsys.classroom.files;

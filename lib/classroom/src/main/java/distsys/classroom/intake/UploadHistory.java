@@ -1,0 +1,134 @@
+package distsys.classroom.intake;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import distsys.classroom.files.Digest;
+import distsys.classroom.results.Store;
+import distsys.classroom.roster.ClassList;
+import distsys.classroom.uploads.UnreadFile;
+import java.io.IOException;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Each version of a student's files that a run has seen, with the time that was known
+ * for it. Downloads may be graded in any order. Times have no zone, as in the worksheet.
+ */
+final class UploadHistory {
+
+    /** For what Canvas says was on time, and for what it says was late. */
+    static final LocalDateTime EARLY = LocalDateTime.of(2000, 1, 1, 0, 0);
+    static final LocalDateTime UNKNOWN = LocalDateTime.of(9999, 1, 1, 0, 0);
+
+    /**
+     * @param files     a digest of all of them
+     * @param answers   a digest of each answer in them
+     * @param hasUnread whether that digest leaves some out, as the saved ones may
+     */
+    record Sighting(String files, Set<String> answers, boolean hasUnread, String time) {
+        /** Of the files that a platform has delivered. */
+        static Sighting of(StudentWork all, LocalDateTime time) {
+            StudentWork work = all.fromPlatform();
+            var files = new TreeSet<String>();
+            work.files().forEach(file ->
+                    files.add(Digest.of(file.work() + "|" + new TreeMap<>(file.prose()))));
+            work.unread().stream().map(UnreadFile::digest).filter(digest -> !digest.isEmpty())
+                    .forEach(files::add);
+            var answers = new TreeSet<String>();
+            work.tasks().forEach(task -> answers.add(task.exercise().id() + " " + task.work()));
+            work.written().forEach((id, answer) -> answers.add(id + " " + answer.digest()));
+            return new Sighting(Digest.of(files.toString()), answers, false, time.toString());
+        }
+
+        boolean mayHaveReplaced(Sighting old) {
+            return at().isAfter(old.at())
+                    && (!files.equals(old.files) || hasUnread || old.hasUnread);
+        }
+
+        LocalDateTime at() {
+            return LocalDateTime.parse(time);
+        }
+    }
+
+    private final Store store;
+    private final String file;
+    private final Map<String, List<Sighting>> sightings = new TreeMap<>();
+    /** By student, this run's. */
+    private final Map<String, Sighting> current = new HashMap<>();
+
+    UploadHistory(Store store, String file) {
+        this.store = store;
+        this.file = file;
+        store.load(file, new TypeReference<Map<String, List<Sighting>>>() {})
+                .ifPresent(sightings::putAll);
+    }
+
+    void see(String student, Sighting now) {
+        current.put(student, now);
+        // The name changes when anonymous marking ends, but the participant's number stays.
+        String number = student.substring(ClassList.withoutNumber(student).length());
+        if (!sightings.containsKey(student) && !number.isEmpty()) {
+            sightings.keySet().stream().filter(known -> known.endsWith(number)).findFirst()
+                    .ifPresent(known -> sightings.put(student, sightings.remove(known)));
+        }
+        List<Sighting> own = sightings.computeIfAbsent(student, _ -> new ArrayList<>());
+        if (!own.contains(now) && !isStale(student)) own.add(now);
+    }
+
+    /** For a time that replaces whatever was known about these files. */
+    void correct(String student, Sighting now) {
+        current.put(student, now);
+        List<Sighting> own = sightings.computeIfAbsent(student, _ -> new ArrayList<>());
+        own.removeIf(old -> old.files.equals(now.files));
+        own.add(now);
+    }
+
+    /** The first time that this run's very files have had. */
+    Optional<LocalDateTime> firstTime(String student) {
+        return Optional.ofNullable(current.get(student)).filter(_ -> !isStale(student))
+                .map(now -> firstTime(sightings.get(student), now));
+    }
+
+    /** Whether an answer is new, although the time is that of an earlier version. */
+    boolean isStale(String student) {
+        return wouldBeStale(student, current.get(student));
+    }
+
+    boolean wouldBeStale(String student, Sighting now) {
+        List<Sighting> own = sightings.getOrDefault(student, List.of());
+        return !own.contains(now) && own.stream().anyMatch(old -> !old.hasUnread
+                && !old.files.equals(now.files)
+                && firstTime(own, old).equals(now.at()) && !old.answers.containsAll(now.answers));
+    }
+
+    /** A later time for the same files may come from a worksheet that was newer than the zip. */
+    private static LocalDateTime firstTime(List<Sighting> own, Sighting version) {
+        return own.stream().filter(one -> one.files.equals(version.files)).map(Sighting::at)
+                .min(Comparator.naturalOrder()).orElseThrow();
+    }
+
+    /**
+     * The first time at which this answer was among files that the student went on to change; null
+     * if there is none.
+     */
+    LocalDateTime earlierTime(String student, String answer) {
+        Sighting now = current.get(student);
+        if (now == null) return null;
+        List<Sighting> upToNow = sightings.get(student).stream()
+                .filter(one -> !one.at().isAfter(now.at())).toList();
+        return upToNow.stream().filter(old -> old.answers.contains(answer))
+                .filter(old -> upToNow.stream().anyMatch(later -> later.mayHaveReplaced(old)))
+                .map(Sighting::at).min(Comparator.naturalOrder()).orElse(null);
+    }
+
+    void save() throws IOException {
+        if (!sightings.isEmpty()) store.save(file, sightings);
+    }
+}

@@ -1,0 +1,162 @@
+package distsys.classroom;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.Map;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("A time or a mark counts only for the files that it was given for")
+class SecondRoundTest extends QuickWeek {
+
+    private static final String CANVAS = """
+            Student,ID,Section,Week 3 (7)
+            Points Possible,,,20
+            Ann,11,A,
+            Bob,12,A,
+            """;
+
+    private Path inMoodle(String owner, int points) throws IOException {
+        return write("in/" + owner + "_assignsubmission_file/a.ipynb", answer(CLOCK, points));
+    }
+
+    private Path worksheet(String anns) throws IOException {
+        return write("sheet.csv", WORKSHEET + """
+                Participant 11,Ann,,,10,%s,-,
+                Participant 12,Bob,,,10,2026-12-18 12:00,-,
+                Participant 13,Cyd,,,10,2026-12-17 09:30,-,
+                """.formatted(anns));
+    }
+
+    private String moodle(int code, String anns) throws Exception {
+        return grade(code, "--students", worksheet(anns), "--exercise", CLOCK, "--due", DUE,
+                "--time-zone", "UTC");
+    }
+
+    private void classmates() throws IOException {
+        // The server's clock is an hour ahead.
+        changed(inMoodle("Bob_12", 10), "2026-12-18T13:00:20Z");
+        changed(inMoodle("Cyd_13", 10), "2026-12-17T10:30:40Z");
+    }
+
+    private static Path changed(Path file, String time) throws IOException {
+        return Files.setLastModifiedTime(file, FileTime.from(Instant.parse(time)));
+    }
+
+    private String canvas(int code) throws Exception {
+        write("in/bob_12_600_a.ipynb", answer(CLOCK, 1));
+        write("in/bob_12_601_b.ipynb", answer(LOCK, 1));
+        return grade(code, "--students", write("export.csv", CANVAS), "--assignment", "Week 3",
+                "--exercise", CLOCK, "--exercise", LOCK, "--due", DUE);
+    }
+
+    private void annHandsIn(String late, Map<String, Integer> points) throws IOException {
+        for (var file : in.toFile().listFiles((_, name) -> name.startsWith("ann_"))) {
+            Files.delete(file.toPath());
+        }
+        for (String id : points.keySet()) {
+            write("in/ann" + late + "_11_500_" + id + ".ipynb", answer(id, points.get(id)));
+        }
+    }
+
+    @Test void anAnswerThatALaterHandInHasPushedOutIsNotTakenForSkipped() throws Exception {
+        annHandsIn("", Map.of(CLOCK, 10, LOCK, 4));
+        canvas(0);
+        annHandsIn("", Map.of(LOCK, 9));
+        for (int run = 0; run < 2; run++) {
+            assertHas(canvas(1), "--mark \"Ann/" + CLOCK + "=10\"");
+            assertEquals("only in an earlier download", totals().get("Ann"));
+            assertLacks(read("canvas.csv"), "Ann");
+        }
+        grade(0, "--mark", "Ann/" + CLOCK + "=10");
+        grade(0);
+        assertEquals("19", totals().get("Ann"));
+    }
+
+    @Test void inCanvasAnUnchangedAnswerKeepsItsTimeAndANewOneNeedsItsOwn() throws Exception {
+        annHandsIn("", Map.of(CLOCK, 10, LOCK, 4));
+        canvas(0);
+        annHandsIn("_LATE", Map.of(CLOCK, 10, LOCK, 6));
+        canvas(1);
+        grade(0, "--handed-in", "Ann=2026-12-19T12:00Z");
+        assertEquals("15", totals().get("Ann"));
+        annHandsIn("_LATE", Map.of(CLOCK, 10, LOCK, 10));
+        for (int run = 0; run < 2; run++) {
+            canvas(1);
+            assertEquals("time unknown", totals().get("Ann"));
+        }
+        grade(0, "--handed-in", "Ann=2026-12-21T12:00Z");
+        assertEquals("17", totals().get("Ann"));
+    }
+
+    @Test void canvasLateCountsFromEachExercisesDeadline() throws Exception {
+        annHandsIn("_LATE", Map.of(CLOCK, 10, LOCK, 10));
+        canvas(1);
+        grade(0, "--canvas-late", "1", "--due", LOCK + "=2026-12-11");
+        assertEquals("18", totals().get("Ann"));
+    }
+
+    @Test void aNewWorksheetDoesNotMakeTheOldFilesLate() throws Exception {
+        classmates();
+        changed(inMoodle("Ann_11", 7), "2026-12-18T11:00:00Z");
+        moodle(0, "2026-12-18 10:00");
+        assertHas(moodle(1, "2026-12-20 10:00"), "their files are the same");
+        assertEquals("time unknown", totals().get("Ann"));
+        changed(inMoodle("Ann_11", 10), "2026-12-20T11:00:00Z");
+        grade(0);
+        assertEquals("8", totals().get("Ann"));
+    }
+
+    @Test void aWorksheetThatIsOlderThanTheZipStopsEvenTheFirstRun() throws Exception {
+        classmates();
+        changed(inMoodle("Ann_11", 10), "2026-12-21T11:00:00Z");
+        assertHas(moodle(64, "2026-12-18 10:00"), "the files of Ann are newer");
+        moodle(0, "2026-12-21 10:00");
+        assertEquals("7", totals().get("Ann"));
+    }
+
+    @Test void mailedWorkHasATimeOfItsOwn() throws Exception {
+        classmates();
+        changed(inMoodle("Ann_11", 7), "2026-12-18T11:00:00Z");
+        moodle(0, "2026-12-18 10:00");
+        changed(write("in/Ann.ipynb", answer(CLOCK, 10)), "2027-01-06T09:00:00Z");
+        assertHas(grade(1, "--layout", "moodle"), "You have added their files");
+        grade(0, "--handed-in", "Ann=2026-12-19T12:00");
+        assertEquals("9", totals().get("Ann"));
+        grade(0, "--handed-in", "Ann=2026-12-26T12:00");
+        assertEquals("7", totals().get("Ann"));
+    }
+
+    @Test void aZeroForNothingWaitsOnceAnAnswerArrives() throws Exception {
+        classmates();
+        moodle(0, "-");
+        grade(0, "--mark", "Ann/" + CLOCK + "=0");
+        changed(inMoodle("Ann_11", 10), "2026-12-19T11:00:00Z");
+        assertHas(moodle(1, "2026-12-19 10:00"), "The grader now gives 10");
+        assertHas(read("class.html"), "Ann: changed since marking");
+        assertLacks(read("moodle.csv"), "Participant 11");
+        grade(0, "--mark", "Ann/" + CLOCK + "=none");
+        assertEquals("9", totals().get("Ann"));
+    }
+
+    @Test void anOverrideCountsHoweverManyHaveIt() throws Exception {
+        for (String owner : new String[] {"Ann_11", "Bob_12", "Cyd_13"}) inMoodle(owner, 10);
+        Path sheet = write("sheet.csv", WORKSHEET.strip() + """
+                ,Due date
+                Participant 11,Ann,,,10,2026-12-21 12:00,-,,2026-12-22 18:00
+                Participant 12,Bob,,,10,2026-12-21 12:00,-,,2026-12-22 18:00
+                Participant 13,Cyd,,,10,2026-12-19 12:00,-,,2026-12-20 18:00
+                """);
+        Object[] week = {"--students", sheet, "--exercise", CLOCK, "--due", DUE,
+            "--time-zone", "UTC", "--moodle-due", "none"};
+        assertHas(grade(64, week), "--moodle-due");
+        week[week.length - 1] = "2026-12-20T18:00";
+        grade(0, week);
+        assertEquals(Map.of("Ann", "10", "Bob", "10", "Cyd", "9"), totals());
+    }
+}
