@@ -123,8 +123,9 @@ record GradeOrder(Path out, Week week, Week saved, String found, long cohort, in
     }
 
     private static GradeOrder of(Path out, Week week, Week saved, String found, List<Map.Entry<String, String>> options) {
-        var given = new Changes(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(),
-                options.stream().anyMatch(option -> option.getKey().equals("replace-grades")));
+        List<String> keys = options.stream().map(Map.Entry::getKey).toList();
+        var given = new Changes(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(),
+                keys.contains("replace-grades"), keys.contains("latest"));
         boolean json = false;
         int parallel = 2;
         Share share = Share.ALL;
@@ -133,21 +134,20 @@ record GradeOrder(Path out, Week week, Week saved, String found, long cohort, in
             try {
                 switch (key) {
                     case "json" -> json = true;
-                    case "replace-grades" -> { }
+                    case "replace-grades", "latest" -> { }
                     case "parallel" -> parallel = Math.clamp(Week.wholeNumber(key, value), 1, 16);
                     case "share" -> share = Share.of(value);
                     case "exercise" -> given.exercises().add(Catalogue.known(value));
                     case "drop" -> given.dropped().add(Catalogue.known(value));
                     case "mark" -> given.marks().add(value);
                     case "marks" -> given.markFiles().add(Path.of(value));
-                    default -> change(week, key, value);
+                    default -> change(week, given, key, value);
                 }
             } catch (IllegalArgumentException wrong) {
                 throw WrongUse.because((wrong.getMessage().startsWith(key) ? "--" : "") + wrong.getMessage());
             }
         }
-        boolean isExtended = options.stream().anyMatch(option -> option.getKey().equals("extension"));
-        if (!week.deadlines().exist() && isExtended && !week.table(Week.Table.EXTENSIONS).isEmpty()) {
+        if (!week.deadlines().exist() && keys.contains("extension") && !week.table(Week.Table.EXTENSIONS).isEmpty()) {
             throw WrongUse.because("--extension needs a deadline to extend; add --due"
                     + (saved == null ? ". " + Changes.NAME_THE_WEEK : ""));
         }
@@ -156,11 +156,12 @@ record GradeOrder(Path out, Week week, Week saved, String found, long cohort, in
                 share, Integer.MAX_VALUE);
     }
 
-    private static void change(Week week, String key, String value) {
+    private static void change(Week week, Changes given, String key, String value) {
         int equals = value.lastIndexOf('=');
         Week.Table table = Stream.of(Week.Table.values()).filter(each -> each.option.equals(key)).findAny().orElse(null);
         if (table != null && equals > 0) {
             week.set(table, value.substring(0, equals), value.substring(equals + 1));
+            if (table == Week.Table.HANDED_IN) given.timed().add(value.substring(0, equals).strip());
         } else if (table != null && table != Week.Table.DEADLINES) {
             String forms = table == Week.Table.EXTENSIONS ? "STUDENT=TIME or STUDENT/EXERCISE=TIME" : "STUDENT=TIME";
             throw new IllegalArgumentException(key + " is " + forms + ", not " + value);

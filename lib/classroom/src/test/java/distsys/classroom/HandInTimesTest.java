@@ -158,7 +158,7 @@ class HandInTimesTest extends QuickWeek {
         write("in/" + ADA + "b.ipynb", answer(LOCK, 10));
         grade(0);
         assertHas(grade(64, "--students", sheet, "--due", "2026-12-18T18:00"),
-                "the files of Ada Amsel have changed", "\"Ada Amsel=2026-12-18T16:00\"");
+                "the files of Ada Amsel have changed", "\"Ada Amsel=TIME\"");
         worksheet("Submitted", "Sunday, 20 December 2026, 4:00 PM");
         assertHas(grade(0, "--due", "2026-12-18T18:00"), "which keeps its earlier time");
         assertHas(marks().getFirst(), "Ada Amsel,10,8,18");
@@ -202,7 +202,7 @@ class HandInTimesTest extends QuickWeek {
         // She restores her first answer on the 23rd, and an old download is graded in between.
         for (int day : new int[] {21, 18, 21, 23}) {
             write("in/" + ADA + "b.ipynb", answer(LOCK, day == 21 ? 9 : 10));
-            assertEquals(0, gradeWithWorksheetOf(day, "--due", "2026-12-18T18:00"));
+            assertEquals(0, gradeWithWorksheetOf(day, "--due", "2026-12-18T18:00", "--latest"));
         }
         assertHas(marks().getFirst(), "Ada Amsel,10,10,");
         grade(0, "--handed-in", "Ada Amsel=2026-12-20T16:00");

@@ -58,6 +58,8 @@ public final class HandInTimes {
     private final UploadHistory history, told;
     /** Those with files that the instructor has added to a platform's. */
     private final Set<Student> mailed = new HashSet<>();
+    /** Those whose time was given in this run, and so is about the files that are there now. */
+    private final Set<Student> toldNow = new HashSet<>();
     /** -1 if the list has no times. */
     private final int column;
     /** The deadline's, if the instructor may have meant it for the list too; else the week's. */
@@ -66,8 +68,12 @@ public final class HandInTimes {
     private final Map<Student, Doubt> doubts = new HashMap<>();
     private final Set<String> notes = new LinkedHashSet<>();
 
-    /** @throws IllegalArgumentException for an unknown name or an unclear time */
-    HandInTimes(Week week, ClassList students, Extensions extensions, Store store) {
+    /**
+     * @param timed the names that this run's own options give a time
+     * @throws IllegalArgumentException for an unknown name or an unclear time
+     */
+    HandInTimes(Week week, ClassList students, Extensions extensions, Store store,
+                List<String> timed) {
         this.week = week;
         this.students = students;
         this.extensions = extensions;
@@ -81,6 +87,8 @@ public final class HandInTimes {
                 .filter(i -> i >= 0).findFirst().orElse(-1);
         week.table(Week.Table.HANDED_IN).forEach((name, time) -> students.find(name, "--handed-in")
                 .students().forEach(student -> given.put(student, Times.at(time, week.zone()))));
+        timed.forEach(name -> students.lookUp(name)
+                .ifPresent(named -> toldNow.addAll(named.students())));
         students.students().forEach(this::readListed);
         String due = week.get(Setting.DUE);
         boolean isOpen = week.get(Setting.TIME_ZONE) == null && column >= 0 && due != null;
@@ -177,8 +185,12 @@ public final class HandInTimes {
         boolean isInCanvas = isLate || has(work, Source.CANVAS_ON_TIME);
         if (isLate ? given.containsKey(student)
                 : isTold(student) && (isInCanvas || has(work, Source.MOODLE))) {
+            boolean isSaved = !toldNow.contains(student);
+            told.ownTime(owner(student), Sighting.of(work, local(given.get(student))))
+                    .filter(_ -> isSaved)
+                    .ifPresent(own -> given.put(student, own.atZone(week.zone()).toInstant()));
             Sighting now = Sighting.of(work, local(given.get(student)));
-            if (!told.wouldBeStale(owner(student), now)) {
+            if (!isSaved || !told.wouldBeStale(owner(student), now)) {
                 told.correct(owner(student), now);
                 return;
             }
@@ -193,13 +205,14 @@ public final class HandInTimes {
     }
 
     private void requireFreshWorksheet(List<Student> suspects, String why) {
-        List<Student> stale = suspects.stream().filter(one -> !given.containsKey(one)).toList();
+        List<Student> stale = suspects.stream().filter(one -> !isTold(one)).toList();
         if (stale.isEmpty()) return;
+        Student first = stale.getFirst();
         throw WrongUse.because("the files of "
                 + Console.some(stale.stream().map(Student::name).toList()) + " " + why
-                + "; download it again, and repeat this command with --students and that file. If "
-                + "the time is right, add --handed-in \"" + stale.getFirst().name() + "="
-                + local(listed.get(stale.getFirst())) + "\" instead");
+                + "; download it again, and repeat this command with --students and that file"
+                + (mailed.contains(first) ? "" : ". Or look up the time in Moodle, and add "
+                        + "--handed-in \"" + first.name() + "=TIME\""));
     }
 
     /** @param answer its digest */

@@ -1,5 +1,6 @@
 package distsys.classroom.intake;
 
+import distsys.classroom.files.Digest;
 import distsys.classroom.files.PrivateFiles;
 import distsys.classroom.files.WrongUse;
 import distsys.classroom.marks.Entry;
@@ -14,6 +15,7 @@ import distsys.classroom.roster.Roster;
 import distsys.classroom.roster.Student;
 import distsys.classroom.roster.Worksheet;
 import distsys.classroom.uploads.Inbox;
+import distsys.classroom.uploads.Stamp;
 import distsys.classroom.uploads.Submission;
 import distsys.classroom.uploads.UnreadFile;
 import distsys.classroom.week.Catalogue;
@@ -58,6 +60,7 @@ public final class Intake {
     public final List<String> notes = new ArrayList<>();
 
     private final HandMarks handMarks;
+    private final DownloadOrder downloads;
     private final List<StudentWork> work;
     private final List<Task> tasks;
     private byte[] list;
@@ -85,6 +88,11 @@ public final class Intake {
         requireTheSameClass();
         var handIns = new HandIns(inbox, this.week.exercises());
         List<StudentWork> all = byStudent(handIns);
+        downloads = new DownloadOrder(store, week, saved, changes.isLatest());
+        if (inbox.layout().isPlatform()) downloads.see(Setting.SUBMISSIONS, digest(all));
+        if (roster != null && roster.kind() != Roster.Kind.LIST) {
+            downloads.see(Setting.STUDENTS, Digest.of(list));
+        }
         tasks = handIns.tasks().stream().filter(task -> isOpen() || isDue(task.exercise().id()))
                 .toList();
         handMarks = readMarks();
@@ -95,7 +103,7 @@ public final class Intake {
                 .map(own -> own.withAnswers(id -> isOpen() ? marked.contains(id) : isDue(id)))
                 .toList();
         extensions = new Extensions(this.week, students);
-        times = new HandInTimes(this.week, students, extensions, store);
+        times = new HandInTimes(this.week, students, extensions, store, changes.timed());
         times.check(work);
         forgetOldPenalties();
         if (earlier != null) carryOver();
@@ -206,6 +214,14 @@ public final class Intake {
                 .toList();
     }
 
+    /** Of what the platform has delivered, whatever the list and the settings say. */
+    private static String digest(List<StudentWork> all) {
+        return Digest.of(all.stream().map(StudentWork::fromPlatform)
+                .filter(own -> own.stamps().findAny().isPresent())
+                .map(own -> own.digest() + own.stamps().map(Stamp::source).distinct().toList())
+                .distinct().sorted().collect(Collectors.joining()));
+    }
+
     private static <T> List<T> own(Student student, Map<String, List<T>> byOwner) {
         return student.uploads().stream()
                 .flatMap(owner -> byOwner.getOrDefault(owner, List.of()).stream()).toList();
@@ -236,10 +252,6 @@ public final class Intake {
     private void requireTheSameClass() {
         Path other = earlierSubmissions();
         if (other == null) return;
-        long age = week.path(Setting.SUBMISSIONS).toFile().lastModified();
-        if (Files.isRegularFile(other) && age < other.toFile().lastModified()) {
-            notes.add("these submissions are older than those of the last run, " + other + ".");
-        }
         List<String> before = LastMark.load(store).orElse(List.of()).stream()
                 .map(LastMark::student).distinct().toList();
         long gone = before.stream().flatMap(name -> students.lookUp(name).stream())
@@ -340,5 +352,6 @@ public final class Intake {
         PrivateFiles.write(copyOf(HandMarks.NAME), Files.readAllBytes(table));
         if (list != null) PrivateFiles.write(copyOf("students.csv"), list);
         times.save();
+        downloads.save();
     }
 }

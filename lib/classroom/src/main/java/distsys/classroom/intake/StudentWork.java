@@ -1,5 +1,6 @@
 package distsys.classroom.intake;
 
+import distsys.classroom.files.Digest;
 import distsys.classroom.roster.Student;
 import distsys.classroom.uploads.Stamp;
 import distsys.classroom.uploads.Submission;
@@ -39,6 +40,14 @@ public record StudentWork(Student student, List<Submission> files, List<Task> ta
                 tasks.stream().filter(task -> isOwn.test(task.submission().stamp())).toList(),
                 unread.stream().filter(file -> isOwn.test(file.stamp())).toList(), Map.of())
                 .withAnswers(_ -> true);
+    }
+
+    /** Of what is in the files, whatever their names and times. */
+    String digest() {
+        var all = new TreeSet<String>();
+        files.forEach(file -> all.add(Digest.of(file.work() + "|" + new TreeMap<>(file.prose()))));
+        unread.stream().map(UnreadFile::digest).filter(one -> !one.isEmpty()).forEach(all::add);
+        return Digest.of(all.toString());
     }
 
     Stream<Stamp> stamps() {

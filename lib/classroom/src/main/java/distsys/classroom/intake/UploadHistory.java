@@ -1,10 +1,8 @@
 package distsys.classroom.intake;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import distsys.classroom.files.Digest;
 import distsys.classroom.results.Store;
 import distsys.classroom.roster.ClassList;
-import distsys.classroom.uploads.UnreadFile;
 import java.io.IOException;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
@@ -19,7 +17,7 @@ import java.util.TreeSet;
 
 /**
  * Each version of a student's files that a run has seen, with the time that was known
- * for it. Downloads may be graded in any order. Times have no zone, as in the worksheet.
+ * for it. Times have no zone, as in the worksheet.
  */
 final class UploadHistory {
 
@@ -36,15 +34,10 @@ final class UploadHistory {
         /** Of the files that a platform has delivered. */
         static Sighting of(StudentWork all, LocalDateTime time) {
             StudentWork work = all.fromPlatform();
-            var files = new TreeSet<String>();
-            work.files().forEach(file ->
-                    files.add(Digest.of(file.work() + "|" + new TreeMap<>(file.prose()))));
-            work.unread().stream().map(UnreadFile::digest).filter(digest -> !digest.isEmpty())
-                    .forEach(files::add);
             var answers = new TreeSet<String>();
             work.tasks().forEach(task -> answers.add(task.exercise().id() + " " + task.work()));
             work.written().forEach((id, answer) -> answers.add(id + " " + answer.digest()));
-            return new Sighting(Digest.of(files.toString()), answers, false, time.toString());
+            return new Sighting(work.digest(), answers, false, time.toString());
         }
 
         boolean mayHaveReplaced(Sighting old) {
@@ -88,6 +81,14 @@ final class UploadHistory {
         List<Sighting> own = sightings.computeIfAbsent(student, _ -> new ArrayList<>());
         own.removeIf(old -> old.files.equals(now.files));
         own.add(now);
+    }
+
+    /** The time that these files have, if the one that they come with is that of others. */
+    Optional<LocalDateTime> ownTime(String student, Sighting now) {
+        List<Sighting> own = sightings.getOrDefault(student, List.of());
+        if (own.stream().noneMatch(old -> old.time.equals(now.time))) return Optional.empty();
+        return own.stream().filter(old -> old.files.equals(now.files)).map(Sighting::at)
+                .filter(at -> at.isAfter(EARLY) && at.isBefore(UNKNOWN)).findAny();
     }
 
     /** The first time that this run's very files have had. */

@@ -95,7 +95,10 @@ record Attention(Gradebook book) {
         } else if (cell.waitsFor(Reason.CHANGED)) {
             Result result = cell.result();
             note(line.name() + "'s answer to " + id + " has changed since it was marked by hand. "
-                    + "To keep the mark, add " + option + Mark.text(cell.byHand().points())
+                    + (line.work().written().containsKey(id)
+                            ? "To give it the same points, less any late penalty of its own, add "
+                            : "To keep the mark, add ") + option
+                    + Mark.text(cell.byHand().points())
                     + "\"." + (result == null || !result.isMark() ? "" : " The grader now gives "
                             + result.points() + "; to use that, add " + option + "none\"."));
         }

@@ -67,7 +67,9 @@ final class LastRun {
         boolean isGone = entry.attempts().isEmpty() && intake.inbox.layout().isPlatform()
                 && !own.student().uploads().isEmpty();
         if (given == null || given.points() == null) {
-            boolean hadAnswer = !was.basis().endsWith(NO_ANSWER) && !was.mark().equals("0");
+            // A file that could not be read may have been about something else.
+            boolean hadAnswer = !was.basis().endsWith(NO_ANSWER)
+                    && !List.of("0", Reason.UNREAD.words()).contains(was.mark());
             return Optional.of(Reason.GONE).filter(_ -> isGone && hadAnswer);
         }
         String prefix = prefix(given);

@@ -227,8 +227,8 @@ final class UploadFinder implements Closeable {
         } else if (isAssignment && isContainer(item)
                 || isPlatform && downloadIn(item).equals(Optional.of(layout))) {
             for (Item child : enter(item)) divide(child, layout, false);
-        } else if (isHandIn(item) || !PAPERWORK.contains(item.kind())
-                && (!isPlatform || given == layout)) {
+        } else if (isHandIn(item) || isListed.test(item.stem())
+                || !PAPERWORK.contains(item.kind()) && (!isPlatform || given == layout)) {
             uploads.add(Upload.of(item.stem(), item, isPlatform ? Source.ADDED : Source.FILE));
         } else {
             ignored.add(item.place());

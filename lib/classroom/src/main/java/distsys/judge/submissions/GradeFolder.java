@@ -12,8 +12,8 @@ import java.util.Set;
  */
 public final class GradeFolder {
 
-    private static final Set<String> FLAGS =
-            Set.of("--json", "--per-student", "--replace-grades", "--without-isolation");
+    private static final Set<String> FLAGS = Set.of("--json", "--latest", "--per-student",
+            "--replace-grades", "--without-isolation");
 
     private GradeFolder() {}
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("A time or a mark counts only for the files that it was given for")
-class SecondRoundTest extends QuickWeek {
+class LaterDownloadsTest extends QuickWeek {
 
     private static final String CANVAS = """
             Student,ID,Section,Week 3 (7)
@@ -92,6 +92,64 @@ class SecondRoundTest extends QuickWeek {
         }
         grade(0, "--handed-in", "Ann=2026-12-21T12:00Z");
         assertEquals("17", totals().get("Ann"));
+    }
+
+    @Test void anOlderDownloadStopsTheRunAndCostsNoTimeThatWasGiven() throws Exception {
+        Map<String, Integer> first = Map.of(CLOCK, 10), second = Map.of(CLOCK, 10, LOCK, 10);
+        annHandsIn("_LATE", first);
+        canvas(1);
+        grade(0, "--handed-in", "Ann=2026-12-19T12:00Z");
+        annHandsIn("_LATE", second);
+        grade(0, "--handed-in", "Ann=2026-12-21T12:00Z");
+        assertEquals("16", totals().get("Ann"));
+        String exported = read("canvas.csv");
+        annHandsIn("_LATE", first);
+        assertHas(grade(64), "seems to be older", "--latest");
+        assertEquals(exported, read("canvas.csv"));
+        grade(1, "--latest");
+        annHandsIn("_LATE", second);
+        grade(0, "--latest");
+        grade(0);
+        assertEquals("16", totals().get("Ann"));
+    }
+
+    @Test void anOlderTableOfThePlatformStopsTheRun() throws Exception {
+        annHandsIn("", Map.of(CLOCK, 10, LOCK, 4));
+        canvas(0);
+        Path older = changed(write("old.csv", CANVAS + "Cyd,13,A,\n"), "2020-01-01T00:00:00Z");
+        assertHas(grade(64, "--students", older), "old.csv seems to be older");
+        grade(0, "--students", write("new.csv", CANVAS.replace("Ann,11,A,", "Ann,11,A,17")));
+        assertHas(canvas(64), "export.csv seems to be older");
+        assertLacks(read("canvas.csv"), "Ann");
+    }
+
+    @Test void theSameTimeCanBeGivenAgainForOtherFiles() throws Exception {
+        annHandsIn("_LATE", Map.of(CLOCK, 10, LOCK, 4));
+        canvas(1);
+        grade(0, "--handed-in", "Ann=2026-12-19T12:00Z");
+        annHandsIn("_LATE", Map.of(CLOCK, 10, LOCK, 6));
+        grade(1);
+        grade(0, "--handed-in", "Ann=2026-12-19T12:00Z");
+        grade(0);
+        assertEquals("14", totals().get("Ann"));
+    }
+
+    @Test void aDamagedFileThatWasReplacedHoldsNothingBack() throws Exception {
+        write("in/ann_11_500_a.ipynb", "{");
+        canvas(1);
+        annHandsIn("", Map.of(CLOCK, 10));
+        grade(0);
+        assertEquals("10", totals().get("Ann"));
+    }
+
+    @Test void aMailedTextThatIsNamedAfterAStudentIsTheirs() throws Exception {
+        classmates();
+        write("in/Ann.md", "Clocks order events, but they cannot tell which were concurrent.");
+        grade(1, "--students", worksheet("-"), "--exercise", READING, "--due", DUE,
+                "--time-zone", "UTC", "--mark", "Ann/" + READING + "=4");
+        assertEquals("time unknown", totals().get("Ann"));
+        grade(1, "--handed-in", "Ann=2026-12-19T12:00");
+        assertEquals("3.5", totals().get("Ann"));
     }
 
     @Test void canvasLateCountsFromEachExercisesDeadline() throws Exception {
