@@ -227,6 +227,13 @@ class ExportsTest extends QuickWeek {
                 read("canvas.csv").lines().skip(2).toList());
     }
 
+    @Test void aNameInTheWorksheetMayHaveACombiningAccent() throws Exception {
+        write("in/Zoë OBrien_11_assignsubmission_file/a.ipynb", answer(CLOCK, 7));
+        grade(0, "--exercise", CLOCK, "--students",
+                write("sheet.csv", WORKSHEET + "Participant 11,Zoe\u0308 O'Brien,,,10,-,-,\n"));
+        assertHas(read("moodle.csv"), "Participant 11");
+    }
+
     @Test void anAnonymousDownloadIsGradedButNotSent() throws Exception {
         write("in/anon_Xk3pQ_9001_a.ipynb", answer(CLOCK, 10));
         write("in/LATE_anon_b7TzR_9002_a.ipynb", answer(CLOCK, 6));

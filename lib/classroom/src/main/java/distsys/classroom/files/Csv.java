@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.text.Normalizer;
+import java.text.Normalizer.Form;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -42,7 +44,8 @@ public final class Csv {
     public static String textOf(Path file) throws IOException {
         if (!Files.isRegularFile(file)) throw WrongUse.because("there is no file " + file);
         if (Files.size(file) > LARGEST) throw WrongUse.because(file + " is larger than 20 MB");
-        String text = SavedText.of(Files.readAllBytes(file));
+        // File names are composed too, so an accent matches however it was typed.
+        String text = Normalizer.normalize(SavedText.of(Files.readAllBytes(file)), Form.NFC);
         if (text.chars().noneMatch(c -> c < ' ' && !Character.isWhitespace(c))) return text;
         throw WrongUse.because(file + " is not a text file. If it is a spreadsheet, save it as "
                 + "CSV UTF-8");
