@@ -124,7 +124,7 @@ record GradeOrder(Path out, Week week, Week saved, String found, long cohort, in
 
     private static GradeOrder of(Path out, Week week, Week saved, String found, List<Map.Entry<String, String>> options) {
         List<String> keys = options.stream().map(Map.Entry::getKey).toList();
-        var given = new Changes(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(),
+        var given = new Changes(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(),
                 keys.contains("replace-grades"), keys.contains("latest"));
         boolean json = false;
         int parallel = 2;
@@ -141,7 +141,7 @@ record GradeOrder(Path out, Week week, Week saved, String found, long cohort, in
                     case "drop" -> given.dropped().add(Catalogue.known(value));
                     case "mark" -> given.marks().add(value);
                     case "marks" -> given.markFiles().add(Path.of(value));
-                    default -> change(week, given, key, value);
+                    default -> change(week, key, value);
                 }
             } catch (IllegalArgumentException wrong) {
                 throw WrongUse.because((wrong.getMessage().startsWith(key) ? "--" : "") + wrong.getMessage());
@@ -156,12 +156,11 @@ record GradeOrder(Path out, Week week, Week saved, String found, long cohort, in
                 share, Integer.MAX_VALUE);
     }
 
-    private static void change(Week week, Changes given, String key, String value) {
+    private static void change(Week week, String key, String value) {
         int equals = value.lastIndexOf('=');
         Week.Table table = Stream.of(Week.Table.values()).filter(each -> each.option.equals(key)).findAny().orElse(null);
         if (table != null && equals > 0) {
             week.set(table, value.substring(0, equals), value.substring(equals + 1));
-            if (table == Week.Table.HANDED_IN) given.timed().add(value.substring(0, equals).strip());
         } else if (table != null && table != Week.Table.DEADLINES) {
             String forms = table == Week.Table.EXTENSIONS ? "STUDENT=TIME or STUDENT/EXERCISE=TIME" : "STUDENT=TIME";
             throw new IllegalArgumentException(key + " is " + forms + ", not " + value);

@@ -104,7 +104,7 @@ class LaterDownloadsTest extends QuickWeek {
         assertEquals("16", totals().get("Ann"));
         String exported = read("canvas.csv");
         annHandsIn("_LATE", first);
-        assertHas(grade(64), "seems to be older", "--latest");
+        assertHas(grade(64), "the contents of an earlier download", "--latest");
         assertEquals(exported, read("canvas.csv"));
         grade(1, "--latest");
         annHandsIn("_LATE", second);
@@ -117,21 +117,52 @@ class LaterDownloadsTest extends QuickWeek {
         annHandsIn("", Map.of(CLOCK, 10, LOCK, 4));
         canvas(0);
         Path older = changed(write("old.csv", CANVAS + "Cyd,13,A,\n"), "2020-01-01T00:00:00Z");
-        assertHas(grade(64, "--students", older), "old.csv seems to be older");
+        assertHas(grade(64, "--students", older), "old.csv is older than");
         grade(0, "--students", write("new.csv", CANVAS.replace("Ann,11,A,", "Ann,11,A,17")));
-        assertHas(canvas(64), "export.csv seems to be older");
+        assertHas(canvas(64), "export.csv has the contents of an earlier download");
         assertLacks(read("canvas.csv"), "Ann");
     }
 
-    @Test void theSameTimeCanBeGivenAgainForOtherFiles() throws Exception {
+    @Test void aRepeatedCommandDoesNotGiveNewFilesTheOldTime() throws Exception {
         annHandsIn("_LATE", Map.of(CLOCK, 10, LOCK, 4));
         canvas(1);
         grade(0, "--handed-in", "Ann=2026-12-19T12:00Z");
         annHandsIn("_LATE", Map.of(CLOCK, 10, LOCK, 6));
-        grade(1);
-        grade(0, "--handed-in", "Ann=2026-12-19T12:00Z");
-        grade(0);
+        for (int run = 0; run < 2; run++) {
+            assertHas(grade(1, "--handed-in", "Ann=2026-12-19T12:00Z"), "a time that differs");
+        }
+        grade(0, "--handed-in", "Ann=2026-12-19T12:01Z");
         assertEquals("14", totals().get("Ann"));
+    }
+
+    @Test void aNewTimeCountsUnderAnyOfAStudentsNames() throws Exception {
+        annHandsIn("_LATE", Map.of(CLOCK, 10, LOCK, 10));
+        canvas(1);
+        grade(0, "--handed-in", "ann_11=2026-12-19T12:00Z");
+        grade(0, "--handed-in", "Ann=2026-12-21T12:00Z", "--extension", "ann_11=2026-12-23");
+        assertEquals("20", totals().get("Ann"));
+        grade(0, "--extension", "Ann=2026-12-19T18:00Z");
+        assertEquals("16", totals().get("Ann"));
+        assertHas(grade(64, "--handed-in", "ann=2026-12-19", "--handed-in", "Ann=2026-12-20"),
+                "one student with two times");
+    }
+
+    @Test void aDownloadWithoutOneOfTwoEqualAnswersIsOlder() throws Exception {
+        annHandsIn("", Map.of(CLOCK, 1, LOCK, 1));
+        canvas(0);
+        annHandsIn("", Map.of());
+        assertHas(grade(0), "nothing handed in: Ann");
+        annHandsIn("", Map.of(CLOCK, 1, LOCK, 1));
+        assertHas(grade(64), "an earlier download");
+    }
+
+    @Test void anAnswerBesideADamagedFileIsNotForgotten() throws Exception {
+        annHandsIn("", Map.of(CLOCK, 6));
+        write("in/ann_11_501_a.ipynb", "{");
+        canvas(1);
+        annHandsIn("", Map.of(LOCK, 10));
+        grade(1);
+        assertEquals("only in an earlier download", totals().get("Ann"));
     }
 
     @Test void aDamagedFileThatWasReplacedHoldsNothingBack() throws Exception {

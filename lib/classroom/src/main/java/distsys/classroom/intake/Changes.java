@@ -10,13 +10,11 @@ import java.util.List;
  * @param dropped   exercises that are no longer due
  * @param marks     each as {@code STUDENT/EXERCISE=POINTS: COMMENT}
  * @param markFiles tables of further marks
- * @param timed     the names that {@code --handed-in} gives a time
  * @param replacesGrades whether the exports may replace the grades that the platform has now
  * @param isLatest  whether the downloads are the latest, however old they seem
  */
 public record Changes(List<String> exercises, List<String> dropped, List<String> marks,
-                      List<Path> markFiles, List<String> timed, boolean replacesGrades,
-                      boolean isLatest) {
+                      List<Path> markFiles, boolean replacesGrades, boolean isLatest) {
 
     /** For a first run that looks like a second one. */
     public static final String NAME_THE_WEEK =

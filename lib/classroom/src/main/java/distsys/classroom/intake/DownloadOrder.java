@@ -27,38 +27,42 @@ final class DownloadOrder {
     private final Week week;
     /** Null on a first run. */
     private final Week saved;
-    private final boolean isLatest;
+    /** Why each of this run's downloads seems older, if it does. */
+    private final List<String> doubts = new ArrayList<>();
     /** For the submissions and for the list: the digest of each version, the latest last. */
     private final Map<Setting, List<String>> seen = new EnumMap<>(Setting.class);
 
-    /** @param isLatest whether the instructor has said that this run's downloads are the latest */
-    DownloadOrder(Store store, Week week, Week saved, boolean isLatest) {
+    DownloadOrder(Store store, Week week, Week saved) {
         this.store = store;
         this.week = week;
         this.saved = saved;
-        this.isLatest = isLatest;
         store.load(FILE, new TypeReference<Map<Setting, List<String>>>() {})
                 .ifPresent(seen::putAll);
     }
 
-    /**
-     * @param download the setting that names it
-     * @throws IllegalArgumentException if an earlier run has had a newer one
-     */
+    /** @param download the setting that names it */
     void see(Setting download, String digest) {
         List<String> versions = seen.computeIfAbsent(download, _ -> new ArrayList<>());
         if (!versions.isEmpty() && versions.getLast().equals(digest)) return;
-        if ((versions.remove(digest) || isOlderFile(download)) && !isLatest) {
-            throw WrongUse.because(week.path(download) + " seems to be older than a download that "
-                    + "an earlier run has used, so nothing was changed. Name the latest one, or "
-                    + "add --latest if this is it");
+        Path now = week.path(download), before = saved == null ? null : saved.path(download);
+        if (versions.remove(digest)) {
+            doubts.add(now + " has the contents of an earlier download, which "
+                    + (now.equals(before) || before == null ? "another" : before) + " replaced");
+        } else if (before != null && isOlder(now, before)) {
+            doubts.add(now + " is older than " + before + ", which the last run used");
         }
         versions.add(digest);
     }
 
-    private boolean isOlderFile(Setting download) {
-        Path now = week.path(download), before = saved == null ? null : saved.path(download);
-        return before != null && Files.isRegularFile(before) && Files.isRegularFile(now)
+    /** @throws IllegalArgumentException if an earlier run seems to have had a newer download */
+    void requireTheLatest() {
+        if (doubts.isEmpty()) return;
+        throw WrongUse.because(String.join("; ", doubts) + ". Nothing was changed. Name the latest "
+                + "downloads, or add --latest if you have");
+    }
+
+    private static boolean isOlder(Path now, Path before) {
+        return Files.exists(before) && Files.exists(now)
                 && before.toFile().lastModified() - now.toFile().lastModified() > COPYING_MILLIS;
     }
 

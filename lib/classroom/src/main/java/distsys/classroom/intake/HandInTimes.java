@@ -58,8 +58,6 @@ public final class HandInTimes {
     private final UploadHistory history, told;
     /** Those with files that the instructor has added to a platform's. */
     private final Set<Student> mailed = new HashSet<>();
-    /** Those whose time was given in this run, and so is about the files that are there now. */
-    private final Set<Student> toldNow = new HashSet<>();
     /** -1 if the list has no times. */
     private final int column;
     /** The deadline's, if the instructor may have meant it for the list too; else the week's. */
@@ -68,12 +66,8 @@ public final class HandInTimes {
     private final Map<Student, Doubt> doubts = new HashMap<>();
     private final Set<String> notes = new LinkedHashSet<>();
 
-    /**
-     * @param timed the names that this run's own options give a time
-     * @throws IllegalArgumentException for an unknown name or an unclear time
-     */
-    HandInTimes(Week week, ClassList students, Extensions extensions, Store store,
-                List<String> timed) {
+    /** @throws IllegalArgumentException for an unknown name or an unclear time */
+    HandInTimes(Week week, ClassList students, Extensions extensions, Store store) {
         this.week = week;
         this.students = students;
         this.extensions = extensions;
@@ -87,8 +81,6 @@ public final class HandInTimes {
                 .filter(i -> i >= 0).findFirst().orElse(-1);
         week.table(Week.Table.HANDED_IN).forEach((name, time) -> students.find(name, "--handed-in")
                 .students().forEach(student -> given.put(student, Times.at(time, week.zone()))));
-        timed.forEach(name -> students.lookUp(name)
-                .ifPresent(named -> toldNow.addAll(named.students())));
         students.students().forEach(this::readListed);
         String due = week.get(Setting.DUE);
         boolean isOpen = week.get(Setting.TIME_ZONE) == null && column >= 0 && due != null;
@@ -163,7 +155,7 @@ public final class HandInTimes {
     }
 
     /** What the platform calls them. */
-    private static String owner(Student student) {
+    static String owner(Student student) {
         return student.uploads().stream()
                 .filter(name -> !ClassList.withoutNumber(name).equals(name))
                 .findFirst().orElse(student.uploads().getFirst());
@@ -183,25 +175,22 @@ public final class HandInTimes {
         Student student = work.student();
         boolean isLate = has(work, Source.CANVAS_LATE);
         boolean isInCanvas = isLate || has(work, Source.CANVAS_ON_TIME);
-        if (isLate ? given.containsKey(student)
-                : isTold(student) && (isInCanvas || has(work, Source.MOODLE))) {
-            boolean isSaved = !toldNow.contains(student);
-            told.ownTime(owner(student), Sighting.of(work, local(given.get(student))))
-                    .filter(_ -> isSaved)
-                    .ifPresent(own -> given.put(student, own.atZone(week.zone()).toInstant()));
+        if (!isInCanvas && !has(work, Source.MOODLE)) return;
+        Sighting untimed = Sighting.of(work,
+                isInCanvas && !isLate ? UploadHistory.EARLY : UploadHistory.UNKNOWN);
+        if (isLate ? given.containsKey(student) : isTold(student)) {
             Sighting now = Sighting.of(work, local(given.get(student)));
-            if (!isSaved || !told.wouldBeStale(owner(student), now)) {
+            if (!told.isOfOtherFiles(owner(student), now)) {
                 told.correct(owner(student), now);
                 return;
             }
             given.remove(student);
-            notes.add(student.name() + " has handed in again, so the time that you gave counts "
-                    + "only for the answers that are unchanged.");
-        } else if (!isInCanvas) {
-            return;
+            told.add(owner(student), untimed);
+            notes.add("the time that you gave for " + student.name() + " was for other files. It "
+                    + "counts for unchanged answers; new ones need a time that differs from it.");
+        } else if (isInCanvas) {
+            told.correct(owner(student), untimed);
         }
-        told.correct(owner(student), Sighting.of(work,
-                isInCanvas && !isLate ? UploadHistory.EARLY : UploadHistory.UNKNOWN));
     }
 
     private void requireFreshWorksheet(List<Student> suspects, String why) {
@@ -210,9 +199,11 @@ public final class HandInTimes {
         Student first = stale.getFirst();
         throw WrongUse.because("the files of "
                 + Console.some(stale.stream().map(Student::name).toList()) + " " + why
-                + "; download it again, and repeat this command with --students and that file"
-                + (mailed.contains(first) ? "" : ". Or look up the time in Moodle, and add "
-                        + "--handed-in \"" + first.name() + "=TIME\""));
+                + "; download it again, and repeat this command with --students and that file. If "
+                + "you have edited the files yourself, " + (mailed.contains(first)
+                        ? "undo that, and put your version with their mailed work"
+                        : "add --handed-in \"" + first.name() + "=TIME\", with a time that you "
+                                + "have not given before"));
     }
 
     /** @param answer its digest */

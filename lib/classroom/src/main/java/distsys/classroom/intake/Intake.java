@@ -19,6 +19,7 @@ import distsys.classroom.uploads.Stamp;
 import distsys.classroom.uploads.Submission;
 import distsys.classroom.uploads.UnreadFile;
 import distsys.classroom.week.Catalogue;
+import distsys.classroom.week.Extension;
 import distsys.classroom.week.Layout;
 import distsys.classroom.week.Week;
 import distsys.classroom.week.Week.Setting;
@@ -88,11 +89,12 @@ public final class Intake {
         requireTheSameClass();
         var handIns = new HandIns(inbox, this.week.exercises());
         List<StudentWork> all = byStudent(handIns);
-        downloads = new DownloadOrder(store, week, saved, changes.isLatest());
+        downloads = new DownloadOrder(store, week, saved);
         if (inbox.layout().isPlatform()) downloads.see(Setting.SUBMISSIONS, digest(all));
         if (roster != null && roster.kind() != Roster.Kind.LIST) {
             downloads.see(Setting.STUDENTS, Digest.of(list));
         }
+        if (!changes.isLatest()) downloads.requireTheLatest();
         tasks = handIns.tasks().stream().filter(task -> isOpen() || isDue(task.exercise().id()))
                 .toList();
         handMarks = readMarks();
@@ -102,8 +104,10 @@ public final class Intake {
         work = all.stream()
                 .map(own -> own.withAnswers(id -> isOpen() ? marked.contains(id) : isDue(id)))
                 .toList();
+        keepOneSpelling(Week.Table.EXTENSIONS, Extension::of);
+        keepOneSpelling(Week.Table.HANDED_IN, name -> new Extension(name, ""));
         extensions = new Extensions(this.week, students);
-        times = new HandInTimes(this.week, students, extensions, store, changes.timed());
+        times = new HandInTimes(this.week, students, extensions, store);
         times.check(work);
         forgetOldPenalties();
         if (earlier != null) carryOver();
@@ -218,7 +222,8 @@ public final class Intake {
     private static String digest(List<StudentWork> all) {
         return Digest.of(all.stream().map(StudentWork::fromPlatform)
                 .filter(own -> own.stamps().findAny().isPresent())
-                .map(own -> own.digest() + own.stamps().map(Stamp::source).distinct().toList())
+                .map(own -> HandInTimes.owner(own.student()) + own.digest()
+                        + own.stamps().map(Stamp::source).distinct().toList())
                 .distinct().sorted().collect(Collectors.joining()));
     }
 
@@ -317,6 +322,27 @@ public final class Intake {
             if (isOpen() ? isHandedIn : isDue(id)) continue;
             throw WrongUse.because("there is a new mark for " + id + ", which is not due; correct "
                     + "the id, or add --exercise " + id);
+        }
+    }
+
+    /** A new time replaces the saved one, by whichever of their names the student is called. */
+    private void keepOneSpelling(Week.Table table, Function<String, Extension> parts) {
+        Map<String, String> times = week.table(table);
+        Map<String, String> before = saved == null ? Map.of() : saved.table(table);
+        Function<String, List<String>> whom = parts.andThen(who ->
+                List.of(students.find(who.student(), "--" + table.option).key(), who.exercise()));
+        for (List<String> names : times.keySet().stream().collect(Collectors.groupingBy(whom))
+                .values()) {
+            List<String> old = names.stream()
+                    .filter(name -> times.get(name).equals(before.get(name))).toList();
+            if (old.size() < names.size()) old.forEach(times::remove);
+            List<String> left = names.stream().filter(times::containsKey).toList();
+            // Of two extensions, the later one counts.
+            if (table == Week.Table.HANDED_IN
+                    && left.stream().map(times::get).distinct().count() > 1) {
+                throw WrongUse.because(String.join(" and ", left) + " are one student with two "
+                        + "times; give the right one with --handed-in");
+            }
         }
     }
 

@@ -83,12 +83,20 @@ final class UploadHistory {
         own.add(now);
     }
 
-    /** The time that these files have, if the one that they come with is that of others. */
-    Optional<LocalDateTime> ownTime(String student, Sighting now) {
+    /** Whether this time is known as that of other files, and cannot be that of these too. */
+    boolean isOfOtherFiles(String student, Sighting now) {
         List<Sighting> own = sightings.getOrDefault(student, List.of());
-        if (own.stream().noneMatch(old -> old.time.equals(now.time))) return Optional.empty();
-        return own.stream().filter(old -> old.files.equals(now.files)).map(Sighting::at)
-                .filter(at -> at.isAfter(EARLY) && at.isBefore(UNKNOWN)).findAny();
+        return wouldBeStale(student, now) || !own.contains(now)
+                && own.stream().anyMatch(old -> old.time.equals(now.time))
+                && own.stream().anyMatch(old -> old.files.equals(now.files)
+                        && old.at().isBefore(UNKNOWN));
+    }
+
+    /** Like {@link #correct}, but what is known about these files stays. */
+    void add(String student, Sighting now) {
+        current.put(student, now);
+        List<Sighting> own = sightings.computeIfAbsent(student, _ -> new ArrayList<>());
+        if (own.stream().noneMatch(old -> old.files.equals(now.files))) own.add(now);
     }
 
     /** The first time that this run's very files have had. */
@@ -102,7 +110,7 @@ final class UploadHistory {
         return wouldBeStale(student, current.get(student));
     }
 
-    boolean wouldBeStale(String student, Sighting now) {
+    private boolean wouldBeStale(String student, Sighting now) {
         List<Sighting> own = sightings.getOrDefault(student, List.of());
         return !own.contains(now) && own.stream().anyMatch(old -> !old.hasUnread
                 && !old.files.equals(now.files)

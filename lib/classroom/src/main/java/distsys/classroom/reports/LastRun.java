@@ -67,9 +67,7 @@ final class LastRun {
         boolean isGone = entry.attempts().isEmpty() && intake.inbox.layout().isPlatform()
                 && !own.student().uploads().isEmpty();
         if (given == null || given.points() == null) {
-            // A file that could not be read may have been about something else.
-            boolean hadAnswer = !was.basis().endsWith(NO_ANSWER)
-                    && !List.of("0", Reason.UNREAD.words()).contains(was.mark());
+            boolean hadAnswer = !was.basis().endsWith(NO_ANSWER) && !was.mark().equals("0");
             return Optional.of(Reason.GONE).filter(_ -> isGone && hadAnswer);
         }
         String prefix = prefix(given);
@@ -109,7 +107,10 @@ final class LastRun {
     /** See {@link LastMark#basis}. */
     String basis(StudentWork own, String id) {
         HandMark given = intake.byHand(own.student(), id);
-        if (given == null || given.points() == null) return "";
+        if (given == null || given.points() == null) {
+            // A file that could not be read may have been about something else.
+            return own.attemptsAt(id).isEmpty() && !own.written().containsKey(id) ? NO_ANSWER : "";
+        }
         String answers = answers(own, id).stream().map(digest -> digest + ALL)
                 .collect(Collectors.joining());
         if (!answers.isEmpty()) return prefix(given) + answers;

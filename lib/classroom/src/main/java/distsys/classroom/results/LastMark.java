@@ -10,7 +10,8 @@ import java.util.Optional;
  * run, and may have been edited.
  *
  * @param mark  as the gradebook has it
- * @param basis digests of a mark by hand and of the answer it was given for; else empty
+ * @param basis digests of a mark by hand and of the answer it was given for; without such a
+ *              mark, "none" if no answer could be read, and else empty
  */
 public record LastMark(String student, String exercise, String mark, String basis) {
 
