@@ -73,7 +73,7 @@ def parser() -> argparse.ArgumentParser:
     run.add_argument("--replace-grades", action="store_true",
                      help="export our marks even where the platform has a grade that is not from us")
     run.add_argument("--latest", action="store_true",
-                     help="use these downloads, although they seem older than those of an earlier run")
+                     help="use these downloads, although they seem older than the last run's, or lack its mailed work")
     run.add_argument("--parallel", type=int, metavar="N", help="submissions at a time (2)")
     run.add_argument("--share", metavar="PART/PARTS",
                      help="do one part of the work, such as 3/40. All parts need the same options and the same --out, on a shared disk. "

@@ -221,6 +221,32 @@ class LaterDownloadsTest extends QuickWeek {
         assertEquals("7", totals().get("Ann"));
     }
 
+    @Test void theNextDownloadDropsNoMailedWorkUnasked() throws Exception {
+        annHandsIn("", Map.of(CLOCK, 7, LOCK, 5));
+        canvas(0);
+        Path mail = write("in/Ann.ipynb", answer(CLOCK, 10));
+        Object[] options = {"--layout", "canvas", "--handed-in", "Ann=2026-12-19T12:00Z"};
+        grade(0, options);
+        assertEquals("14", totals().get("Ann"));
+        Files.delete(mail);
+        assertHas(grade(64), "lack the work that you had added for Ann");
+        grade(0, "--latest");
+        grade(0, options);
+        assertEquals("12", totals().get("Ann"));
+    }
+
+    @Test void theTimeOfAReplacedFileLeavesTheOtherAnswerOnTime() throws Exception {
+        write("in/Ann_11_assignsubmission_file/a.ipynb", "{");
+        write("in/Ann_11_assignsubmission_file/b.ipynb", answer(LOCK, 5));
+        grade(1, "--students", worksheet("2026-12-18 10:00"), "--exercise", CLOCK,
+                "--exercise", LOCK, "--due", DUE, "--time-zone", "UTC");
+        inMoodle("Ann_11", 10);
+        assertHas(grade(64), "--handed-in \"Ann=TIME\"");
+        grade(1, "--handed-in", "Ann=2026-12-20T10:00");
+        grade(1);
+        assertEquals("13", totals().get("Ann"));
+    }
+
     @Test void aZeroForNothingWaitsOnceAnAnswerArrives() throws Exception {
         classmates();
         moodle(0, "-");

@@ -26,7 +26,6 @@ import java.time.ZoneId;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -56,8 +55,7 @@ public final class HandInTimes {
     private final Extensions extensions;
     /** With the worksheet's times, and with those that the instructor or Canvas has told us. */
     private final UploadHistory history, told;
-    /** Those with files that the instructor has added to a platform's. */
-    private final Set<Student> mailed = new HashSet<>();
+    private final MailedWork mailed;
     /** -1 if the list has no times. */
     private final int column;
     /** The deadline's, if the instructor may have meant it for the list too; else the week's. */
@@ -67,7 +65,9 @@ public final class HandInTimes {
     private final Set<String> notes = new LinkedHashSet<>();
 
     /** @throws IllegalArgumentException for an unknown name or an unclear time */
-    HandInTimes(Week week, ClassList students, Extensions extensions, Store store) {
+    HandInTimes(Week week, ClassList students, Extensions extensions, Store store,
+                MailedWork mailed) {
+        this.mailed = mailed;
         this.week = week;
         this.students = students;
         this.extensions = extensions;
@@ -125,10 +125,8 @@ public final class HandInTimes {
      * @throws IllegalArgumentException if the times are those of a copy or an older worksheet
      */
     void check(Collection<StudentWork> all) {
-        all.stream().filter(work -> has(work, Source.ADDED))
-                .forEach(work -> mailed.add(work.student()));
         all.forEach(this::rememberTold);
-        List<StudentWork> inMoodle = all.stream().filter(work -> has(work, Source.MOODLE)).toList();
+        List<StudentWork> inMoodle = all.stream().filter(work -> work.has(Source.MOODLE)).toList();
         List<Student> timed = inMoodle.stream().map(StudentWork::student).filter(this::isListed)
                 .toList();
         inMoodle.stream().filter(work -> isListed(work.student())).forEach(work -> history.see(
@@ -161,26 +159,23 @@ public final class HandInTimes {
                 .findFirst().orElse(student.uploads().getFirst());
     }
 
-    private static boolean has(StudentWork work, Source source) {
-        return work.stamps().anyMatch(stamp -> stamp.source() == source);
-    }
-
     /** Whether {@code --handed-in} is about their files in Moodle. */
     private boolean isTold(Student student) {
-        return given.containsKey(student) && !mailed.contains(student);
+        return given.containsKey(student) && !mailed.isFrom(student);
     }
 
     /** A time that the instructor has given is about the files of that day, and no later ones. */
     private void rememberTold(StudentWork work) {
         Student student = work.student();
-        boolean isLate = has(work, Source.CANVAS_LATE);
-        boolean isInCanvas = isLate || has(work, Source.CANVAS_ON_TIME);
-        if (!isInCanvas && !has(work, Source.MOODLE)) return;
+        boolean isLate = work.has(Source.CANVAS_LATE);
+        boolean isInCanvas = isLate || work.has(Source.CANVAS_ON_TIME);
+        if (!isInCanvas && !work.has(Source.MOODLE)) return;
         Sighting untimed = Sighting.of(work,
                 isInCanvas && !isLate ? UploadHistory.EARLY : UploadHistory.UNKNOWN);
         if (isLate ? given.containsKey(student) : isTold(student)) {
             Sighting now = Sighting.of(work, local(given.get(student)));
-            if (!told.isOfOtherFiles(owner(student), now)) {
+            boolean isOfMail = !isLate && mailed.hasLeftBehind(student, given.get(student));
+            if (!isOfMail && !told.isOfOtherFiles(owner(student), now)) {
                 told.correct(owner(student), now);
                 return;
             }
@@ -200,7 +195,7 @@ public final class HandInTimes {
         throw WrongUse.because("the files of "
                 + Console.some(stale.stream().map(Student::name).toList()) + " " + why
                 + "; download it again, and repeat this command with --students and that file. If "
-                + "you have edited the files yourself, " + (mailed.contains(first)
+                + "you have edited the files yourself, " + (mailed.isFrom(first)
                         ? "undo that, and put your version with their mailed work"
                         : "add --handed-in \"" + first.name() + "=TIME\", with a time that you "
                                 + "have not given before"));
@@ -219,7 +214,8 @@ public final class HandInTimes {
         if (before != null) return HandInTime.at(kept(student, exercise, before));
         // Beside mailed work, a platform's own time stands.
         boolean isKnown = source == Source.MOODLE || source == Source.CANVAS_ON_TIME;
-        if (isKnown ? isTold(student) : given.containsKey(student)) {
+        if (isKnown ? isTold(student) && !precedesChange(student, exercise + " " + answer)
+                : given.containsKey(student)) {
             return HandInTime.at(given.get(student));
         }
         if (source != Source.ADDED && isListed(student) && deadlines.exist()) {
@@ -245,6 +241,12 @@ public final class HandInTimes {
                 yield HandInTime.ANY;
             }
         };
+    }
+
+    /** A time for files that the worksheet does not know is not that of an answer that it does. */
+    private boolean precedesChange(Student student, String answer) {
+        return isListed(student) && listed.get(student).isBefore(given.get(student))
+                && history.isOlderThanChange(owner(student), answer);
     }
 
     private Instant kept(Student student, String exercise, LocalDateTime before) {
@@ -320,5 +322,6 @@ public final class HandInTimes {
     void save() throws IOException {
         history.save();
         told.save();
+        mailed.save(given);
     }
 }

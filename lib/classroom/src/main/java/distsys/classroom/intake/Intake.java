@@ -1,5 +1,6 @@
 package distsys.classroom.intake;
 
+import distsys.classroom.files.Console;
 import distsys.classroom.files.Digest;
 import distsys.classroom.files.PrivateFiles;
 import distsys.classroom.files.WrongUse;
@@ -94,7 +95,11 @@ public final class Intake {
         if (roster != null && roster.kind() != Roster.Kind.LIST) {
             downloads.see(Setting.STUDENTS, Digest.of(list));
         }
-        if (!changes.isLatest()) downloads.requireTheLatest();
+        var mailed = new MailedWork(store, students, all);
+        if (!changes.isLatest()) {
+            downloads.requireTheLatest();
+            requireAllOf(mailed);
+        }
         tasks = handIns.tasks().stream().filter(task -> isOpen() || isDue(task.exercise().id()))
                 .toList();
         handMarks = readMarks();
@@ -107,7 +112,7 @@ public final class Intake {
         keepOneSpelling(Week.Table.EXTENSIONS, Extension::of);
         keepOneSpelling(Week.Table.HANDED_IN, name -> new Extension(name, ""));
         extensions = new Extensions(this.week, students);
-        times = new HandInTimes(this.week, students, extensions, store);
+        times = new HandInTimes(this.week, students, extensions, store, mailed);
         times.check(work);
         forgetOldPenalties();
         if (earlier != null) carryOver();
@@ -268,6 +273,13 @@ public final class Intake {
                 + Plural.of(before.size(), "student") + " who have marks in " + out
                 + "; name this assignment's download of the whole class, "
                 + "or give these another --out");
+    }
+
+    private static void requireAllOf(MailedWork mailed) {
+        if (mailed.missing().isEmpty()) return;
+        throw WrongUse.because("these submissions lack the work that you had added for "
+                + Console.some(mailed.missing()) + ". Unpack the download and add it again, or add "
+                + "--latest to go on without it");
     }
 
     /** Null unless this run names other submissions than the last one did. */

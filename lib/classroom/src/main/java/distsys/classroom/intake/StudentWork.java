@@ -50,6 +50,10 @@ public record StudentWork(Student student, List<Submission> files, List<Task> ta
         return Digest.of(all.toString());
     }
 
+    boolean has(Stamp.Source source) {
+        return stamps().anyMatch(stamp -> stamp.source() == source);
+    }
+
     Stream<Stamp> stamps() {
         return Stream.concat(files.stream().map(Submission::stamp),
                 unread.stream().map(UnreadFile::stamp));

@@ -110,6 +110,13 @@ final class UploadHistory {
         return wouldBeStale(student, current.get(student));
     }
 
+    /** Whether the files have changed since their time was known, but not this answer. */
+    boolean isOlderThanChange(String student, String answer) {
+        return current.containsKey(student) && isStale(student)
+                && sightings.get(student).stream().anyMatch(old -> old.answers.contains(answer)
+                        && old.time.equals(current.get(student).time));
+    }
+
     private boolean wouldBeStale(String student, Sighting now) {
         List<Sighting> own = sightings.getOrDefault(student, List.of());
         return !own.contains(now) && own.stream().anyMatch(old -> !old.hasUnread

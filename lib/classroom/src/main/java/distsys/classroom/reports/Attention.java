@@ -141,7 +141,8 @@ record Attention(Gradebook book) {
             boolean isSlow = line.has(cell -> cell.waitsFor(Reason.UNREAD) && cell.result() != null
                     && !cell.result().isMark());
             note(line.name() + " has no mark for " + String.join(", ", unread) + "; "
-                    + (isSlow ? "raise --budget, or " : "") + mark(line, unread.getFirst()));
+                    + (isSlow ? "raise --budget, or " : "remove the file if another replaces it, or ")
+                    + mark(line, unread.getFirst()));
         } else if (reason == Reason.UNREAD) {
             note(line.name() + " has no total, since a file that was not read may answer another "
                     + "exercise; name those that are due with --exercise.");
