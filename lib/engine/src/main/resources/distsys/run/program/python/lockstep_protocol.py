@@ -31,8 +31,8 @@ class Protocol:
     def flush_log(self) -> None:
         """Skips a stderr that is written in Python: it might take a lock, and so re-enter the scheduler."""
         for stream in self.log, sys.stderr:
-            if type(stream) is io.TextIOWrapper and type(stream.buffer) in (io.BufferedWriter, io.FileIO):
-                with suppress(ValueError):  # the node has closed it
+            with suppress(ValueError):  # the node has closed or detached it
+                if type(stream) is io.TextIOWrapper and type(stream.buffer) in (io.BufferedWriter, io.FileIO):
                     stream.flush()
 
     def send(self, data: bytes) -> None:
