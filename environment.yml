@@ -3,7 +3,7 @@ name: distsys
 channels:
   - conda-forge
 dependencies:
-  - python=3.12
+  - python=3.15
   - openjdk=25
   - maven
   # charts are drawn by Java, which needs fontconfig and one font

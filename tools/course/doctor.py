@@ -37,7 +37,7 @@ class Finding:
 
 
 def python() -> Finding:
-    return Finding("Python", sys.version_info >= (3, 11), f"{platform.python_version()} in {sys.prefix}", "install Python 3.11 or newer")
+    return Finding("Python", sys.version_info >= (3, 15), f"{platform.python_version()} in {sys.prefix}", "install Python 3.15 or newer")
 
 
 def java() -> Finding:
@@ -57,7 +57,7 @@ def build_tool() -> Finding:
         return Finding("Maven", False, "not looked for", str(failure))
     wrapper = command.name == "mvnw"
     return Finding("Maven", not wrapper or bool(shutil.which("curl") or shutil.which("wget")),
-                   "the wrapper, which fetches its own" if wrapper else str(command), "install Maven 3.8 or newer, or curl")
+                   "the wrapper, which fetches its own" if wrapper else str(command), "install Maven 3.10 or newer, or curl")
 
 
 def steps() -> Iterator[Finding]:

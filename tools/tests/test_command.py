@@ -75,6 +75,14 @@ class WrongUse(unittest.TestCase):
             outcome = (done.returncode, done.stdout, done.stderr)
             self.assertEqual(outcome[0], 1, outcome)
             self.assertIn("Python 3.9.2", outcome[2])
+            self.assertIn("uv python install 3.15", outcome[2])
+
+            new = Path(folder, ".local/bin/python3.15")  # where that advice puts it, which need not be on the PATH
+            new.parent.mkdir(parents=True)
+            new.write_text("#!/bin/bash\necho started\n")
+            new.chmod(0o755)
+            done = subprocess.run([bash, copy, "setup"], capture_output=True, text=True, env={"PATH": folder, "HOME": folder})
+            self.assertEqual((done.returncode, done.stderr), (0, ""))
 
 
 class Help(unittest.TestCase):

@@ -58,7 +58,7 @@ def fetch() -> None:
 
 
 STEPS = (
-    Step("lint", "installing ruff and mypy (once, for contributors)", lambda: digest(str(ROOT), REQUIREMENTS),
+    Step("lint", "installing ruff and mypy (once, for contributors)", lambda: packages.inputs(str(ROOT), REQUIREMENTS),
          (COMMANDS / "mypy").exists, install),
     Step("lint-java", "fetching Checkstyle (once, for contributors)", lambda: digest(str(ROOT), SETTINGS / "pom.xml"),
          lambda: maven.has_all(CHECKSTYLE), fetch),

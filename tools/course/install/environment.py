@@ -9,7 +9,7 @@ from pathlib import Path
 from ..base.failure import Failure
 from ..base.paths import COMMAND, COURSE, DESK, INSTALLED, LOCKS, OURS, ROOT, SOLUTIONS, STATE, VENV
 from ..base.say import progress
-from ..base.steps import Step, digest, due, ensure, forget, write_atomically
+from ..base.steps import Step, due, ensure, forget, write_atomically
 from . import integrity, packages
 
 REQUIREMENTS = LOCKS / "course.txt"
@@ -120,8 +120,8 @@ def steps() -> list[Step]:
     return [] if in_place() else [ENVIRONMENT, PACKAGES, VERIFIED]  # a container's own tools installed the packages
 
 
-ENVIRONMENT = Step("venv", "creating a private Python environment in .course/venv", lambda: digest(str(COURSE)),
+ENVIRONMENT = Step("venv", "creating a private Python environment in .course/venv", lambda: packages.inputs(str(COURSE)),
                    lambda: python().exists(), create)
-PACKAGES = Step("packages", "installing JupyterLab and the Java kernel", lambda: digest(str(COURSE), REQUIREMENTS),
+PACKAGES = Step("packages", "installing JupyterLab and the Java kernel", lambda: packages.inputs(str(COURSE), REQUIREMENTS),
                 packages_present, install_packages, 25, reset=create)
 VERIFIED = Step("verified", "checking the Python packages", PACKAGES.inputs, packages_present, verify, 5)

@@ -4,7 +4,7 @@ import os
 
 from ..base.paths import COURSE, LOCKS, STATE
 from ..base.process import without_java_options
-from ..base.steps import Step, digest
+from ..base.steps import Step
 from . import kernel, packages
 
 HOME = STATE / "nbgrader"
@@ -20,8 +20,8 @@ def install() -> None:
     (kernels / kernel.NAME).symlink_to(kernel.specification_file().parent)
 
 
-STEP = Step("nbgrader", "installing nbgrader (once, for instructors and for the build)", lambda: digest(str(COURSE), REQUIREMENTS),
-            COMMAND.exists, install)
+STEP = Step("nbgrader", "installing nbgrader (once, for instructors and for the build)",
+            lambda: packages.inputs(str(COURSE), REQUIREMENTS), COMMAND.exists, install)
 
 
 def surroundings() -> dict[str, str]:

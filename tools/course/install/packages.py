@@ -25,6 +25,11 @@ PIP = ("--no-input", "--disable-pip-version-check", "--require-hashes", "--no-de
 SOURCE_ARCHIVE = re.compile(r"(?:Downloading|Using cached|Processing) (?:\S*/)?([\w.-]+)\.tar\.gz")
 
 
+def inputs(*parts: str | Path) -> str:
+    """The digest for a step that fills an environment. Packages fit only one release of Python, so another one makes the step due."""
+    return digest(sys.implementation.cache_tag, *parts)
+
+
 def base_python() -> str:
     """Never the course's own, which may be about to be deleted. If half of it is gone, only its link still names the base."""
     if not Path(sys.executable).is_relative_to(VENV):
@@ -47,7 +52,7 @@ def create(home: Path, log_name: str, *options: str) -> None:
 
 def pip() -> list[str | Path]:
     python = INSTALLER / "bin" / "python"
-    ensure([Step("installer", "installing pip", lambda: digest(str(INSTALLER)), python.exists, lambda: create(INSTALLER, "installer"))],
+    ensure([Step("installer", "installing pip", lambda: inputs(str(INSTALLER)), python.exists, lambda: create(INSTALLER, "installer"))],
            quietly=True)
     return [python, "-m", "pip"]
 
@@ -62,7 +67,7 @@ def with_uv(python: Path, requirements: Path, log_name: str) -> bool:
         must([*pip(), "install", *PIP, "--ignore-installed", "--only-binary", ":all:", "-r", UV], log_name, "uv could not be installed")
 
     try:
-        ensure([Step("uv", "installing uv", lambda: digest(UV), uv.exists, install_uv)], quietly=True)
+        ensure([Step("uv", "installing uv", lambda: inputs(UV), uv.exists, install_uv)], quietly=True)
     except Failure:
         return False
     command: list[str | Path] = [uv, "pip", "install", "--no-config", "--no-cache", "--system-certs", "--python", python,
@@ -78,7 +83,6 @@ def install(home: Path, requirements: Path, log_name: str, afresh: bool = False)
     if not with_uv(python, requirements, log_name):
         if integrity.incomplete_package(home):  # uv stopped halfway, and pip would not notice
             create(home, log_name, "--without-pip")
-        # --python exists since pip 22.3, which Python 3.11.0 brings: https://pip.pypa.io/en/stable/topics/python-option/
         try:
             must([*pip(), "--python", python, "install", *PIP, "-r", requirements], log_name,
                  f"the Python packages of {shown(requirements)} could not be installed (is the network there?)")
@@ -93,8 +97,9 @@ def failed_build(log: Path) -> Failure | None:
     sources = dict.fromkeys(SOURCE_ARCHIVE.findall(text))
     if not sources or "subprocess-exited-with-error" not in text:
         return None
+    remedy = "use Python 3.15 or install a C compiler" if sys.version_info >= (3, 16) else "install a C compiler"
     return Failure(f"there is no wheel of {', '.join(sources)} for Python {platform.python_version()} on {platform.machine()}, and "
-                   f"building from source failed; use an older Python (3.11 or newer) or install a C compiler (see {shown(log)})")
+                   f"building from source failed; {remedy} (see {shown(log)})")
 
 
 def remove_iri_checker(home: Path) -> None:

@@ -31,8 +31,8 @@ ASSETS = (*TEMPLATES.glob("site.*"), *(TEMPLATES / name for name in ("offline.js
           TEMPLATES / "incident.css", PICTURES / "room/room.css", *LOOK)
 WRITTEN = ".course-site"  # in the site: the files that the last run wrote, one per line
 
-STEP = Step("site", "installing JupyterLite and Pagefind (once, for the site)", lambda: digest(str(COURSE), REQUIREMENTS), PYTHON.exists,
-            lambda: packages.install(HOME, REQUIREMENTS, "site", afresh=True))
+STEP = Step("site", "installing JupyterLite and Pagefind (once, for the site)", lambda: packages.inputs(str(COURSE), REQUIREMENTS),
+            PYTHON.exists, lambda: packages.install(HOME, REQUIREMENTS, "site", afresh=True))
 
 
 def parser() -> Parser:

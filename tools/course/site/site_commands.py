@@ -22,7 +22,7 @@ def with_subcommands(parser: argparse.ArgumentParser) -> Iterator[argparse.Argum
 def section(parser: argparse.ArgumentParser) -> str:
     """It does not depend on the terminal in which the site is written."""
     layout: Callable[..., argparse.HelpFormatter] = parser.formatter_class
-    # Python 3.14 colours help by default: https://docs.python.org/3/library/argparse.html#color
+    # argparse colours help by default: https://docs.python.org/3/library/argparse.html#color
     vars(parser).update(formatter_class=partial(layout, width=COLUMNS), color=False)
     return f"\n## {parser.prog.partition(' ')[2]}\n\n````text\n{parser.format_help()}````\n"
 

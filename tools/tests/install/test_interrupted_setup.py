@@ -111,6 +111,14 @@ class Packages(InAFolder):
         self.set_up()
         self.assertEqual((self.uv.call_count, (self.site / "mine.py").exists()), (2, True))
 
+    def test_an_environment_of_an_older_python_is_made_anew(self):
+        with mock.patch.object(sys.implementation, "cache_tag", "cpython-311"):
+            self.set_up()
+        old = self.site.parent.rename(self.home / "lib" / "python3.11")
+        ensure(environment.steps())
+        self.assertFalse(old.exists())
+        self.assert_whole()
+
     def test_damage_that_stays_is_not_called_ready(self):
         with (mock.patch.object(integrity, "failed_import", return_value="it does not load"),
               self.assertRaisesRegex(Failure, "it does not load, even after a new installation")):

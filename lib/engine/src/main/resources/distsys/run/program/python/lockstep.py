@@ -1,7 +1,7 @@
 """python3 lockstep.py FILE [ARGUMENT ...] runs a node on the simulator's clock and seed.
 
-See docs/lock-step.md. Python 3.9, which macOS has, is enough. The other modules share this one's
-prefix, so that they cannot shadow a module of the node's.
+See docs/lock-step.md. It runs on the node's own python3, not the course's, so Python 3.9, which macOS has,
+must be enough. The other modules share this one's prefix, so that they cannot shadow a module of the node's.
 """
 
 import sys

@@ -2,7 +2,7 @@
 
 The standard library builds RLock, Condition, Event, Semaphore, Barrier, Timer, Queue and the
 executors on Lock and Thread, so they run unchanged. The private names here are those of
-Lib/threading.py and Lib/concurrent/futures in CPython 3.9 to 3.14.
+Lib/threading.py and Lib/concurrent/futures in CPython 3.9 to 3.15.
 """
 
 from __future__ import annotations
