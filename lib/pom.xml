@@ -30,7 +30,7 @@
       <version>${project.version}</version><type>test-jar</type><scope>test</scope>
     </dependency>
     <!-- the rules of place -->
-    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>1.4.1</version><scope>test</scope></dependency>
+    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>1.5.1</version><scope>test</scope></dependency>
     <!-- properties over many inputs -->
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
     <!-- speed is measured with benchmarks, never with timed tests -->

@@ -13,7 +13,7 @@
   <dependencyManagement>
     <dependencies>
       <!-- The library's own versions, which the kernel has: seen from here, Maven would fetch older ones. -->
-      <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.17</version></dependency>
+      <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.20</version></dependency>
       <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>2.27.0</version></dependency>
     </dependencies>
   </dependencyManagement>

@@ -14,7 +14,7 @@
   <dependencyManagement>
     <dependencies>
       <!-- The library's own versions: seen from here, Maven would fetch older ones. -->
-      <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.17</version></dependency>
+      <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.20</version></dependency>
       <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>2.27.0</version></dependency>
     </dependencies>
   </dependencyManagement>
@@ -45,7 +45,7 @@
     <!-- The agent that counts a submission's steps is the kernel's. -->
     <dependency><groupId>org.dflib.jjava</groupId><artifactId>jjava-jupyter</artifactId><scope>test</scope></dependency>
     <!-- the order of the packages -->
-    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>1.4.1</version><scope>test</scope></dependency>
+    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>1.5.1</version><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -25,7 +25,7 @@
     <!-- reading an answer or a node from a file, in the encoding that its editor chose -->
     <dependency><groupId>com.github.albfernandez</groupId><artifactId>juniversalchardet</artifactId><optional>true</optional></dependency>
     <!-- a hosted library's log in the trace: TraceLogging -->
-    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.17</version><optional>true</optional></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.20</version><optional>true</optional></dependency>
     <!-- The kernel's extension API. Central holds only this version; the kernel itself comes from PyPI (tools/requirements/). -->
     <dependency><groupId>org.dflib.jjava</groupId><artifactId>jjava-jupyter</artifactId><scope>provided</scope></dependency>
 

@@ -109,7 +109,7 @@ def plugin_versions() -> dict[str, str]:
 def with_plugins(pom: str) -> str:
     """Pins the plugins that a POM doesn't mention, unless the learner has rearranged its build section.
 
-    Maven 3.8's default versions know neither `maven.compiler.release` nor JUnit 5.
+    An editor builds with a Maven of its own, whose default versions may know neither `maven.compiler.release` nor JUnit 5.
     """
     pins = "".join(f"\n      <plugin><artifactId>{name}</artifactId><version>{version}</version></plugin>"
                    for name, version in plugin_versions().items() if name not in pom)

@@ -14,7 +14,7 @@ from ..base.paths import ROOT
 from ..base.process import must, without_java_options
 from . import jdk
 
-OLDEST = (3, 8)
+OLDEST = (3, 10)
 DOWNLOAD_FAILED = re.compile("could not (transfer|resolve|be resolved)", re.I)
 # During set-up the other core installs Python packages, so none is left for a concurrent collector.
 MEMORY = "-XX:+UseSerialGC -Xms400m -Xmn250m"
