@@ -43,7 +43,7 @@ jobs:
           cache: maven
       - uses: actions/setup-node@v6
         with:
-          node-version: "20"
+          node-version: "26"
       # At night, GoNodesTest compares runs on two versions of Go. The version set up last comes first on the PATH.
       - if: matrix.part != 'all'
         uses: actions/setup-go@v6
