@@ -48,13 +48,13 @@ jobs:
       - if: matrix.part != 'all'
         uses: actions/setup-go@v6
         with:
-          go-version: "1.24"
+          go-version: "1.26"
           cache: false
       - if: matrix.part != 'all'
         run: echo "DISTSYS_OTHER_GO=$(command -v go)" >> "$GITHUB_ENV"
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           cache: false
       # Ubuntu restricts them since 24.04: https://github.com/actions/runner-images/issues/10443
       - name: Allow user namespaces, and require the test of the grader's isolation

@@ -1,6 +1,6 @@
 module solutions
 
-go 1.24
+go 1.26 // not 1.27, because GoNodesTest compares its runs on both
 
 require echo v0.0.0
 

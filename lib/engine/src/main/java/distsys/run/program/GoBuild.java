@@ -74,9 +74,13 @@ record GoBuild(String go, Path source) {
         var texts = new TreeMap<>(Map.of(root.resolve("src/runtime/time_fake.go"), resource("lockstep.go")));
         for (String line : resource("edits.txt").lines().filter(line -> !line.isBlank() && !line.startsWith("#")).toList()) {
             String[] edit = line.split(" :: ");
-            Path glob = root.resolve("src").resolve(edit[0]);
+            List<Path> named = new ArrayList<>();
+            for (String name : edit[0].split(" ")) {
+                Path glob = root.resolve("src").resolve(name);
+                named.addAll(files(glob.getParent(), glob.getFileName().toString()));
+            }
             boolean matched = false;
-            for (Path file : files(glob.getParent(), glob.getFileName().toString())) {
+            for (Path file : named) {
                 var matcher = Pattern.compile(edit[1]).matcher(texts.containsKey(file) ? texts.get(file) : Files.readString(file));
                 if (!matcher.find()) continue;
                 texts.put(file, matcher.replaceAll(edit[2].translateEscapes()));
