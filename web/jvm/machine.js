@@ -64,7 +64,7 @@ function reporting(action) {
       const stack = thrown.backtrace ? frames(thrown.backtrace).slice(0, 25) : [];
       lines.push(valueOf(thrown), ...stack.map(({ method }) => `    at ${method.owner.name}.${method.name}`));
     }
-    throw new Error(lines.join('\n'));
+    throw new Error(lines.join('\n'), { cause: problem });
   }
 }
 

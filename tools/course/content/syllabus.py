@@ -47,7 +47,8 @@ def read(file: Path) -> Syllabus:
     except ValueError as problem:
         raise Failure(f"in {shown(file)}, {problem}.", WRONG_USE) from None
     found["public_answers"] = tuple(map(str, found.get("public_answers", ())))
-    return Syllabus(**found | {"lessons": tuple(str(name).zfill(2) for name in found.get("lessons", ()))})
+    found["lessons"] = tuple(str(name).zfill(2) for name in found.get("lessons", ()))
+    return Syllabus(**found)
 
 
 @cache
