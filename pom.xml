@@ -30,11 +30,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>org.dflib.jjava</groupId><artifactId>jjava-jupyter</artifactId><version>1.0-a6</version></dependency>
-      <dependency>
-        <groupId>org.knowm.xchart</groupId><artifactId>xchart</artifactId><version>3.8.8</version>
-        <!-- PDFBox, 4 MB, serves only XChart's export to PDF -->
-        <exclusions><exclusion><groupId>de.rototor.pdfbox</groupId><artifactId>graphics2d</artifactId></exclusion></exclusions>
-      </dependency>
+      <dependency><groupId>org.knowm.xchart</groupId><artifactId>xchart</artifactId><version>4.0.4</version></dependency>
       <dependency>
         <groupId>tech.tablesaw</groupId><artifactId>tablesaw-core</artifactId><version>0.44.4</version>
         <!-- 14 MB, of which Table.read() needs only the charset detector: see the execution charset-detector in lib/pom.xml -->

@@ -15,6 +15,10 @@
     <!-- All that the engine can use: engine/pom.xml gives the reasons. -->
     <dependency><groupId>org.dflib.jjava</groupId><artifactId>jjava-jupyter</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.knowm.xchart</groupId><artifactId>xchart</artifactId></dependency>
+    <!-- XChart writes SVG with it, but leaves it optional -->
+    <dependency>
+      <groupId>de.erichseifert.vectorgraphics2d</groupId><artifactId>VectorGraphics2D</artifactId><version>0.13</version><scope>runtime</scope>
+    </dependency>
     <dependency><groupId>tech.tablesaw</groupId><artifactId>tablesaw-core</artifactId></dependency>
     <dependency><groupId>com.github.albfernandez</groupId><artifactId>juniversalchardet</artifactId></dependency>
     <!-- without a provider Tablesaw's first use prints three SLF4J lines into a cell -->

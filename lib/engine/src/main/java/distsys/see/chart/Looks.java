@@ -99,7 +99,6 @@ public final class Looks {
         style.setChartBackgroundColor(CLEAR);
         style.setPlotBackgroundColor(CLEAR);
         style.setAxisTickLabelsColor(CLEAR);
-        style.setToolTipsEnabled(false);
         return chart;
     }
 

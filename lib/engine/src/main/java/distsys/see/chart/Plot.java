@@ -47,7 +47,7 @@ final class Plot {
             if (s.isLine()) drawn.line(s.drawn(), Pen.of(chart, s));
             if (s.kind() == Series.Kind.POINTS) drawn.points(s.xs(), s.ys(), Pen.of(chart, s));
         }
-        if (!drawn.plot.getSeriesMap().isEmpty()) drawn.plot.paint(recorder, drawn.plot.getWidth(), drawn.plot.getHeight());
+        if (!drawn.plot.getSeriesCollection().isEmpty()) drawn.plot.paint(recorder, drawn.plot.getWidth(), drawn.plot.getHeight());
         return recorder.painted();
     }
 
