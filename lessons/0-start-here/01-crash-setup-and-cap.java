@@ -26,7 +26,7 @@
 //
 // <details><summary><b>One-time set-up: is your machine ready?</b> Unfold this section if this is your first lesson.</summary>
 //
-// You need Linux, macOS or WSL, JDK 25, Python 3.11 or newer, and this repository. You don't need any plotting software, because the course
+// You need Linux, macOS or WSL, JDK 25, Python 3.15 or newer, and this repository. You don't need any plotting software, because the course
 // library draws its own pictures. Open a terminal in the course folder:
 //
 // | you type | what happens |

@@ -391,7 +391,7 @@ workload("echo", EchoServer::new).nodes(1).time(seconds(10)).run()
 //
 // <details><summary>This session in Go</summary>
 //
-// You need Go 1.24 or 1.26, and a terminal in the course folder. `examples/go-echo` is a complete echo node, with a small package `node`
+// You need Go 1.26 or 1.27, and a terminal in the course folder. `examples/go-echo` is a complete echo node, with a small package `node`
 // that speaks the protocol. Copy it, and test the copy in the simulator:
 //
 // ```sh
