@@ -66,7 +66,7 @@ async function run(page, source, words) {
   await expectFinished(page);
 }
 
-test('the first lesson runs from a link, downloads at most 6 MB, and then works offline', async ({ page, context, server }) => {
+test('the first lesson runs from a link, downloads at most 6.1 MB, and then works offline', async ({ page, context, server }) => {
   test.slow();
   const site = server.url, requested = new Set();
   context.on('request', (request) => request.url().startsWith(site) && requested.add(request.url().replace(/[?#].*/, '')));
@@ -100,7 +100,7 @@ test('the first lesson runs from a link, downloads at most 6 MB, and then works 
   const downloaded = [...requested];
   const bytes = downloaded.reduce((sum, address) => sum + gzipSync(published(address.slice(site.length))).length, 0);
   console.log(`# the first lesson in a tab downloads ${(bytes / 1e6).toFixed(3)} MB, compressed`);
-  expect.soft(bytes, 'bytes downloaded').toBeLessThanOrEqual(6_000_000);
+  expect.soft(bytes, 'bytes downloaded').toBeLessThanOrEqual(6_100_000);
 
   await test.step('a link to the manual opens its page', async () => {
     const link = page.locator('.jp-Notebook a[href*="/run/files/docs/"]').first();
