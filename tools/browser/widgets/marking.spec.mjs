@@ -92,7 +92,7 @@ test('marks survive a reload, are checked, and reach the gradebook', async ({ pa
   await page.getByLabel('Points for bob').fill('1');
   regrade('--marks', await download.path());
   expect(gradebook()).toEqual([
-    '"\'=ann",3.5,3.5,"15-reading: - ""partial"", да"', 'bob,0,0,', 'cyd,,,']);
+    '"\'=ann",3.5,3.5,"15-reading: - ""partial"", да",', 'bob,0,0,,', 'cyd,,,,not marked']);
   await page.reload();
   await commit();
   await expect(count).toHaveText('2 of 3 marked · 1 not in the gradebook yet');
@@ -104,10 +104,10 @@ test('a mark can be changed back, and tabs share their marks', async ({ context 
   const first = await open(context, url);
   await points(first, 'bob').fill('1');
   regrade('--marks', await downloadMarks(first));
-  expect(gradebook()).toContain('bob,1,1');
+  expect(gradebook()).toContain('bob,1,1,');
   await points(first, 'bob').fill('5');
   regrade('--marks', await downloadMarks(first));
-  expect(gradebook()).toContain('bob,5,5');
+  expect(gradebook()).toContain('bob,5,5,');
   await first.reload();
 
   await points(first, 'cyd').fill('2');
