@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.knowm.xchart.ChartEncoder;
 import org.knowm.xchart.QuickChart;
-import org.knowm.xchart.VectorGraphicsEncoder;
 import tech.tablesaw.api.Table;
 
 @DisplayName("Without the jars of ICU and PDFBox")
@@ -34,7 +34,7 @@ class TrimmedJarsTest {
     void charts() throws IOException {
         var chart = QuickChart.getChart("squares", "x", "y", "x²", new double[] {1, 2}, new double[] {1, 4});
         var out = new ByteArrayOutputStream();
-        VectorGraphicsEncoder.saveVectorGraphic(chart, out, VectorGraphicsEncoder.VectorGraphicsFormat.SVG);
+        ChartEncoder.saveChart(chart, out, "svg");
         assertTrue(out.toString(StandardCharsets.UTF_8).contains("<svg"));
     }
 }
