@@ -52,7 +52,8 @@ class Learner(CommandTest):
     def test_a_due_exercise_without_marks_is_reported(self):
         self.write("class/ann/15-lock/15-lock.ipynb", "")
         said = self.course("grade", "class", "--exercise", "00-first-cell", "--exercise", "15-lock", code=1).stderr
-        self.assertIn('ann has no mark for 15-lock; give one with --mark "ann/15-lock=POINTS"', said)
+        self.assertIn('ann has no mark for 15-lock; remove the file if another replaces it, or give a mark with '
+                      '--mark "ann/15-lock=POINTS"', said)
         self.assertIn("no one has answered 00-first-cell. If it is not due, use --drop 00-first-cell", said)
 
     def test_a_late_penalty_without_a_deadline_gets_a_warning(self):

@@ -197,7 +197,7 @@ class HandInTimesTest extends QuickWeek {
                 + "Participant 77001,Ada Amsel,Submitted,,100,2026-12-03 16:00,-,\n");
     }
 
-    @Test void downloadsMayComeInAnyOrderAndAGivenTimeHasTheLastWord() throws Exception {
+    @Test void downloadsMayComeInAnyOrderAndAGivenTimeSparesWhatIsUnchanged() throws Exception {
         write("in/" + ADA + "a.ipynb", answer(CLOCK, 10));
         // She restores her first answer on the 23rd, and an old download is graded in between.
         for (int day : new int[] {21, 18, 21, 23}) {
@@ -206,7 +206,7 @@ class HandInTimesTest extends QuickWeek {
         }
         assertHas(marks().getFirst(), "Ada Amsel,10,10,");
         grade(0, "--handed-in", "Ada Amsel=2026-12-20T16:00");
-        assertHas(marks().getFirst(), "Ada Amsel,8,8,");
+        assertHas(marks().getFirst(), "Ada Amsel,10,8,");
     }
 
     @Test void eachAnswerKeepsTheTimeAtWhichItLastChangedWhateverRunsWentWrong() throws Exception {

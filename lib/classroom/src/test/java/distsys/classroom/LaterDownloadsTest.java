@@ -129,7 +129,7 @@ class LaterDownloadsTest extends QuickWeek {
         grade(0, "--handed-in", "Ann=2026-12-19T12:00Z");
         annHandsIn("_LATE", Map.of(CLOCK, 10, LOCK, 6));
         for (int run = 0; run < 2; run++) {
-            assertHas(grade(1, "--handed-in", "Ann=2026-12-19T12:00Z"), "a time that differs");
+            assertHas(grade(1, "--handed-in", "Ann=2026-12-19T12:00Z"), "it must differ");
         }
         grade(0, "--handed-in", "Ann=2026-12-19T12:01Z");
         assertEquals("14", totals().get("Ann"));
@@ -244,6 +244,39 @@ class LaterDownloadsTest extends QuickWeek {
         assertHas(grade(64), "--handed-in \"Ann=TIME\"");
         grade(1, "--handed-in", "Ann=2026-12-20T10:00");
         grade(1);
+        assertEquals("13", totals().get("Ann"));
+        write("in/Ann_11_assignsubmission_file/a.ipynb", "{");
+        inMoodle("Bob_12", 10);
+        assertHas(grade(64), "earlier files of Ann");
+        Files.delete(in.resolve("Ann_11_assignsubmission_file/a.ipynb"));
+        grade(1, "--mark", "Ann/" + CLOCK + "=8");
+        assertEquals("13", totals().get("Ann"));
+    }
+
+    @Test void theTimeOfAMailIsNotThatOfASecondMailOrOfALateUpload() throws Exception {
+        annHandsIn("", Map.of(CLOCK, 2, LOCK, 5));
+        canvas(0);
+        write("in/Ann.ipynb", answer(CLOCK, 6));
+        grade(0, "--layout", "canvas", "--handed-in", "Ann=2026-12-19T12:00Z");
+        assertEquals("10", totals().get("Ann"));
+        changed(write("in/Ann.ipynb", answer(CLOCK, 8)), "2027-01-06T09:00:00Z");
+        grade(1);
+        grade(0, "--handed-in", "Ann=2026-12-20T12:00Z");
+        assertEquals("11", totals().get("Ann"));
+        annHandsIn("_LATE", Map.of(CLOCK, 10, LOCK, 5));
+        grade(1, "--canvas-late", "1");
+        assertEquals("time unknown", totals().get("Ann"));
+        grade(0, "--handed-in", "Ann=2026-12-21T12:00Z");
+        assertEquals("12", totals().get("Ann"));
+    }
+
+    @Test void aTimeThatComesBeforeItsDownloadLeavesNoPenaltyBehind() throws Exception {
+        annHandsIn("", Map.of(CLOCK, 2, LOCK, 5));
+        canvas(0);
+        grade(0, "--handed-in", "Ann=2026-12-20T12:00Z");
+        annHandsIn("_LATE", Map.of(CLOCK, 10, LOCK, 5));
+        grade(1);
+        grade(0, "--handed-in", "Ann=2026-12-20T12:01Z");
         assertEquals("13", totals().get("Ann"));
     }
 

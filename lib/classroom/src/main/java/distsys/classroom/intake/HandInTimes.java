@@ -43,44 +43,65 @@ public final class HandInTimes {
     /** Why a time is not exact. */
     public enum Doubt { CANVAS_LATE, ADDED, MOVED, NOT_IN_WORKSHEET, CONTRADICTED, UNNAMED_ZONE }
 
+    /**
+     * What the platform, the list or the file says.
+     *
+     * @param doubt null if there is none
+     * @param note  what the instructor should know if this time is used; else null
+     */
+    private record Known(HandInTime time, Doubt doubt, String note) {
+
+        Known(Instant exactly, String note) {
+            this(HandInTime.at(exactly), null, note);
+        }
+
+        Known(Doubt doubt) {
+            this(HandInTime.ANY, doubt, null);
+        }
+    }
+
     /** Besides Moodle's, those that an instructor might give a column. */
     private static final List<String> TITLES =
             List.of("Handed in", "Submitted at", "Submission time");
     /** The worksheet has no seconds, and a deadline includes its last minute. */
     private static final Duration SLACK = Duration.ofMinutes(2);
+    private static final String CHANGED =
+            "have changed, but the worksheet has the same time for them as before";
+    private static final String NEWER = "are newer than their time in the worksheet";
 
     private final Week week;
     private final Deadlines deadlines;
     private final ClassList students;
     private final Extensions extensions;
-    /** With the worksheet's times, and with those that the instructor or Canvas has told us. */
-    private final UploadHistory history, told;
-    private final MailedWork mailed;
+    private final UploadHistory history;
+    private final GivenTimes givenTimes;
+    /** Those whose files in Moodle are newer than the worksheet, and how that shows. */
+    private final Map<Student, String> outdated = new HashMap<>();
     /** -1 if the list has no times. */
     private final int column;
     /** The deadline's, if the instructor may have meant it for the list too; else the week's. */
     private final ZoneId otherZone;
-    private final Map<Student, Instant> given = new HashMap<>(), listed = new HashMap<>();
+    /** As {@code --handed-in} has them. */
+    private final Map<Student, String> given = new HashMap<>();
+    private final Map<Student, Instant> listed = new HashMap<>();
     private final Map<Student, Doubt> doubts = new HashMap<>();
     private final Set<String> notes = new LinkedHashSet<>();
 
     /** @throws IllegalArgumentException for an unknown name or an unclear time */
-    HandInTimes(Week week, ClassList students, Extensions extensions, Store store,
-                MailedWork mailed) {
-        this.mailed = mailed;
+    HandInTimes(Week week, ClassList students, Extensions extensions, Store store) {
         this.week = week;
         this.students = students;
         this.extensions = extensions;
         deadlines = week.deadlines();
-        history = new UploadHistory(store, "uploads.txt");
-        told = new UploadHistory(store, "given-times.txt");
+        history = new UploadHistory(store);
+        givenTimes = new GivenTimes(store, students, week.zone());
         Roster roster = students.roster();
         column = roster == null ? -1 : IntStream.concat(
                         IntStream.of(Column.HANDED_IN.in(roster.titles())),
                         TITLES.stream().mapToInt(roster::column))
                 .filter(i -> i >= 0).findFirst().orElse(-1);
         week.table(Week.Table.HANDED_IN).forEach((name, time) -> students.find(name, "--handed-in")
-                .students().forEach(student -> given.put(student, Times.at(time, week.zone()))));
+                .students().forEach(student -> given.put(student, time)));
         students.students().forEach(this::readListed);
         String due = week.get(Setting.DUE);
         boolean isOpen = week.get(Setting.TIME_ZONE) == null && column >= 0 && due != null;
@@ -125,30 +146,31 @@ public final class HandInTimes {
      * @throws IllegalArgumentException if the times are those of a copy or an older worksheet
      */
     void check(Collection<StudentWork> all) {
-        all.forEach(this::rememberTold);
         List<StudentWork> inMoodle = all.stream().filter(work -> work.has(Source.MOODLE)).toList();
-        List<Student> timed = inMoodle.stream().map(StudentWork::student).filter(this::isListed)
-                .toList();
-        inMoodle.stream().filter(work -> isListed(work.student())).forEach(work -> history.see(
-                owner(work.student()), Sighting.of(work, local(listed.get(work.student())))));
+        all.forEach(this::remember);
+        if (deadlines.exist()) {
+            FileTimes.newerThanListed(inMoodle, listed, Collections.min(deadlines.all()))
+                    .forEach(student -> outdated.putIfAbsent(student, NEWER));
+        }
+        all.forEach(this::tieGivenTime);
         if (!deadlines.exist()) return;
         if (!inMoodle.isEmpty() && column < 0 && given.isEmpty()) {
             throw WrongUse.because("Moodle's download does not say who was late; add --students "
                     + "with the assignment's grading worksheet, in English or German");
         }
-        requireFreshWorksheet(timed.stream().filter(one -> history.isStale(owner(one))).toList(),
-                "have changed, but the worksheet has the same time for them as before");
-        Instant due = Collections.min(deadlines.all());
-        requireFreshWorksheet(FileTimes.newerThanListed(inMoodle, listed, due),
-                "are newer than their time in the worksheet");
+        requireFreshWorksheet(inMoodle, CHANGED);
+        requireFreshWorksheet(inMoodle, NEWER);
         FileTimes.requireOwn(all.stream().filter(work -> !isListed(work.student())
-                && !given.containsKey(work.student())).toList(), due);
-        for (Student student : timed) {
-            if (isTold(student) && given.get(student).isBefore(listed.get(student))) {
-                notes.add("the worksheet has a later time for " + student.name() + " than the one "
-                        + "that you gave; to use " + local(listed.get(student))
-                        + ", add --handed-in \"" + student.name() + "=none\".");
-            }
+                && !given.containsKey(work.student())).toList(), Collections.min(deadlines.all()));
+    }
+
+    private void remember(StudentWork work) {
+        Student student = work.student();
+        if (work.has(Source.MOODLE) && isListed(student)) {
+            history.see(owner(student), Sighting.of(work, local(listed.get(student))));
+            if (history.isStale(owner(student))) outdated.put(student, CHANGED);
+        } else if (work.has(Source.CANVAS_ON_TIME) && !work.has(Source.CANVAS_LATE)) {
+            history.seeOnTime(owner(student), work);
         }
     }
 
@@ -159,129 +181,106 @@ public final class HandInTimes {
                 .findFirst().orElse(student.uploads().getFirst());
     }
 
-    /** Whether {@code --handed-in} is about their files in Moodle. */
-    private boolean isTold(Student student) {
-        return given.containsKey(student) && !mailed.isFrom(student);
-    }
-
-    /** A time that the instructor has given is about the files of that day, and no later ones. */
-    private void rememberTold(StudentWork work) {
+    private void tieGivenTime(StudentWork work) {
         Student student = work.student();
-        boolean isLate = work.has(Source.CANVAS_LATE);
-        boolean isInCanvas = isLate || work.has(Source.CANVAS_ON_TIME);
-        if (!isInCanvas && !work.has(Source.MOODLE)) return;
-        Sighting untimed = Sighting.of(work,
-                isInCanvas && !isLate ? UploadHistory.EARLY : UploadHistory.UNKNOWN);
-        if (isLate ? given.containsKey(student) : isTold(student)) {
-            Sighting now = Sighting.of(work, local(given.get(student)));
-            boolean isOfMail = !isLate && mailed.hasLeftBehind(student, given.get(student));
-            if (!isOfMail && !told.isOfOtherFiles(owner(student), now)) {
-                told.correct(owner(student), now);
-                return;
-            }
-            given.remove(student);
-            told.add(owner(student), untimed);
-            notes.add("the time that you gave for " + student.name() + " was for other files. It "
-                    + "counts for unchanged answers; new ones need a time that differs from it.");
-        } else if (isInCanvas) {
-            told.correct(owner(student), untimed);
+        String time = given.get(student), option = "--handed-in \"" + student.name() + "=";
+        if (!givenTimes.tie(work, time, answer -> !known(student, answer).time().isExact(),
+                answer -> history.isInOtherVersion(owner(student), answer.content()))) {
+            notes.add(student.name() + "'s files have changed since you gave the time " + time
+                    + ". Give that of the new ones with " + option + "TIME\"; it must differ, if "
+                    + "only by a minute.");
+        } else if (time != null && isListed(student) && !work.has(Source.ADDED)
+                && work.has(Source.MOODLE)
+                && Times.at(time, week.zone()).isBefore(listed.get(student))) {
+            notes.add("the worksheet has a later time for " + student.name() + " than the one that "
+                    + "you gave; to use " + local(listed.get(student)) + ", add " + option
+                    + "none\".");
         }
     }
 
-    private void requireFreshWorksheet(List<Student> suspects, String why) {
-        List<Student> stale = suspects.stream().filter(one -> !isTold(one)).toList();
-        if (stale.isEmpty()) return;
-        Student first = stale.getFirst();
-        throw WrongUse.because("the files of "
-                + Console.some(stale.stream().map(Student::name).toList()) + " " + why
+    private void requireFreshWorksheet(List<StudentWork> inMoodle, String why) {
+        List<String> names = inMoodle.stream()
+                .filter(work -> why.equals(outdated.get(work.student())))
+                .filter(work -> work.answers().stream().anyMatch(answer ->
+                        isNewerThanListed(work.student(), answer)
+                                && !givenTimes.covers(work.student(), answer)))
+                .map(work -> work.student().name()).toList();
+        if (names.isEmpty()) return;
+        throw WrongUse.because("the files of " + Console.some(names) + " " + why
                 + "; download it again, and repeat this command with --students and that file. If "
-                + "you have edited the files yourself, " + (mailed.isFrom(first)
-                        ? "undo that, and put your version with their mailed work"
-                        : "add --handed-in \"" + first.name() + "=TIME\", with a time that you "
-                                + "have not given before"));
+                + "you have edited the files yourself, add --handed-in \"" + names.getFirst()
+                + "=TIME\", with a time that you have not given before");
     }
 
-    /** @param answer its digest */
-    HandInTime of(Student student, String exercise, String answer, List<Stamp> files) {
-        return files.stream().map(stamp -> of(student, exercise, answer, stamp))
+    private boolean isNewerThanListed(Student student, Answer answer) {
+        return answer.stamp().source() == Source.MOODLE && outdated.containsKey(student)
+                && !history.isInOtherVersion(owner(student), answer.content());
+    }
+
+    /** @param digest the answer's */
+    HandInTime of(Student student, String exercise, String digest, List<Stamp> files) {
+        return files.stream().map(stamp -> of(student, new Answer(exercise, digest, stamp)))
                 .reduce(HandInTime::completedBy).orElse(HandInTime.ANY);
     }
 
-    private HandInTime of(Student student, String exercise, String answer, Stamp stamp) {
-        Source source = stamp.source();
-        LocalDateTime before = !source.isPlatform() ? null
-                : told.earlierTime(owner(student), exercise + " " + answer);
-        if (before != null) return HandInTime.at(kept(student, exercise, before));
-        // Beside mailed work, a platform's own time stands.
-        boolean isKnown = source == Source.MOODLE || source == Source.CANVAS_ON_TIME;
-        if (isKnown ? isTold(student) && !precedesChange(student, exercise + " " + answer)
-                : given.containsKey(student)) {
-            return HandInTime.at(given.get(student));
+    private HandInTime of(Student student, Answer answer) {
+        Known known = known(student, answer);
+        // For someone whose lateness was once looked up, the usual number of days is a bad guess.
+        if (known.doubt() == Doubt.CANVAS_LATE && !givenTimes.hasAny(student)
+                && deadlines.has(answer.exercise()) && week.get(Setting.CANVAS_LATE) != null) {
+            return HandInTime.at(deadlines.of(answer.exercise())
+                    .plus(Duration.ofDays(week.number(Setting.CANVAS_LATE))));
         }
-        if (source != Source.ADDED && isListed(student) && deadlines.exist()) {
-            return listed(student, exercise, answer);
+        HandInTime time = givenTimes.applyTo(student, answer, known.time());
+        if (!time.isExact()) doubts.put(student, known.doubt());
+        if (known.note() != null && time.equals(known.time())) notes.add(known.note());
+        return time;
+    }
+
+    private Known known(Student student, Answer answer) {
+        Stamp stamp = answer.stamp();
+        if (isNewerThanListed(student, answer)) return new Known(Doubt.NOT_IN_WORKSHEET);
+        if (!answer.isMailed() && isListed(student) && deadlines.exist()) {
+            return listed(student, answer);
         }
-        return switch (source) {
-            case RECORDED -> HandInTime.at(stamp.at());
-            case FILE -> {
-                if (stamp.at().isAfter(extensions.due(student, exercise))) {
-                    notes.add("lateness comes from when the files were last changed; if that is "
-                            + "wrong, give the time with --handed-in \"STUDENT=TIME\".");
-                }
-                yield HandInTime.at(stamp.at());
-            }
-            case ADDED -> {
-                doubts.put(student, Doubt.ADDED);
-                yield HandInTime.between(Instant.MIN, stamp.at());
-            }
-            case CANVAS_ON_TIME -> HandInTime.at(Instant.MIN);
-            case CANVAS_LATE -> lateInCanvas(student, exercise);
-            case MOODLE -> {
-                doubts.put(student, Doubt.NOT_IN_WORKSHEET);
-                yield HandInTime.ANY;
-            }
+        return switch (stamp.source()) {
+            case RECORDED -> new Known(stamp.at(), null);
+            case FILE -> new Known(stamp.at(),
+                    stamp.at().isAfter(extensions.due(student, answer.exercise()))
+                            ? "lateness comes from when the files were last changed; if that is "
+                                    + "wrong, give the time with --handed-in \"STUDENT=TIME\"."
+                            : null);
+            case ADDED -> new Known(HandInTime.between(Instant.MIN, stamp.at()), Doubt.ADDED, null);
+            case CANVAS_ON_TIME -> new Known(Instant.MIN, null);
+            case CANVAS_LATE -> history.wasOnTime(owner(student), answer.content())
+                    ? new Known(Instant.MIN, kept(student, answer) + ".")
+                    : new Known(Doubt.CANVAS_LATE);
+            case MOODLE -> new Known(Doubt.NOT_IN_WORKSHEET);
         };
     }
 
-    /** A time for files that the worksheet does not know is not that of an answer that it does. */
-    private boolean precedesChange(Student student, String answer) {
-        return isListed(student) && listed.get(student).isBefore(given.get(student))
-                && history.isOlderThanChange(owner(student), answer);
+    private static String kept(Student student, Answer answer) {
+        return student.name() + " has handed in again with the same answer to " + answer.exercise()
+                + ", which keeps its earlier time";
     }
 
-    private Instant kept(Student student, String exercise, LocalDateTime before) {
-        notes.add(student.name() + " has handed in again with the same answer to " + exercise
-                + ", which keeps its earlier time"
-                + (before.equals(UploadHistory.EARLY) ? "." : ", " + before + "."));
-        return before.atZone(week.zone()).toInstant();
-    }
-
-    private HandInTime listed(Student student, String exercise, String answer) {
-        Instant now = listed.get(student), due = extensions.due(student, exercise);
-        LocalDateTime before = history.earlierTime(owner(student), exercise + " " + answer);
+    private Known listed(Student student, Answer answer) {
+        Instant now = listed.get(student), due = extensions.due(student, answer.exercise());
+        LocalDateTime before = history.earlierTime(owner(student), answer.content());
         Instant at = before == null ? now : before.atZone(week.zone()).toInstant();
-        if (LatePolicy.daysLate(due, at) < LatePolicy.daysLate(due, now)) {
-            kept(student, exercise, before);
-        }
-        Duration doubt = contradiction(student, now);
-        if (!doubt.isZero()) doubts.put(student, Doubt.CONTRADICTED);
-        if (doubt.isZero() && !shift(at).isZero()) doubts.put(student, Doubt.UNNAMED_ZONE);
-        HandInTime time = HandInTime.between(at, at.plus(doubt.isZero() ? shift(at) : doubt));
+        String note = LatePolicy.daysLate(due, at) < LatePolicy.daysLate(due, now)
+                ? kept(student, answer) + ", " + before + "." : null;
+        Duration contradiction = contradiction(student, now);
+        HandInTime time = HandInTime.between(at,
+                at.plus(contradiction.isZero() ? shift(at) : contradiction));
         // Either the first worksheet was older than these files, or this one is newer.
         Instant first = history.firstTime(owner(student))
                 .map(seen -> seen.atZone(week.zone()).toInstant()).orElse(at);
-        if (LatePolicy.daysLate(due, first) >= LatePolicy.daysLate(due, at)) return time;
-        doubts.put(student, Doubt.MOVED);
-        return HandInTime.between(first, time.latest());
-    }
-
-    private HandInTime lateInCanvas(Student student, String exercise) {
-        doubts.put(student, Doubt.CANVAS_LATE);
-        if (!deadlines.has(exercise) || week.get(Setting.CANVAS_LATE) == null) {
-            return HandInTime.ANY;
+        if (LatePolicy.daysLate(due, first) < LatePolicy.daysLate(due, at)) {
+            return new Known(HandInTime.between(first, time.latest()), Doubt.MOVED, note);
         }
-        return HandInTime.at(deadlines.of(exercise)
-                .plus(Duration.ofDays(week.number(Setting.CANVAS_LATE))));
+        Doubt doubt = contradiction.isZero() ? Doubt.UNNAMED_ZONE : Doubt.CONTRADICTED;
+        return new Known(time, time.isExact() ? null : doubt, note);
     }
 
     /** How much later this time would be if the list were in the deadline's zone. */
@@ -321,7 +320,6 @@ public final class HandInTimes {
 
     void save() throws IOException {
         history.save();
-        told.save();
-        mailed.save(given);
+        givenTimes.save();
     }
 }

@@ -1,6 +1,5 @@
 package distsys.classroom.intake;
 
-import distsys.classroom.files.Console;
 import distsys.classroom.files.Digest;
 import distsys.classroom.files.PrivateFiles;
 import distsys.classroom.files.WrongUse;
@@ -91,15 +90,14 @@ public final class Intake {
         var handIns = new HandIns(inbox, this.week.exercises());
         List<StudentWork> all = byStudent(handIns);
         downloads = new DownloadOrder(store, week, saved);
-        if (inbox.layout().isPlatform()) downloads.see(Setting.SUBMISSIONS, digest(all));
+        if (inbox.layout().isPlatform()) {
+            downloads.see(Setting.SUBMISSIONS, digest(all));
+            downloads.see(all, students);
+        }
         if (roster != null && roster.kind() != Roster.Kind.LIST) {
             downloads.see(Setting.STUDENTS, Digest.of(list));
         }
-        var mailed = new MailedWork(store, students, all);
-        if (!changes.isLatest()) {
-            downloads.requireTheLatest();
-            requireAllOf(mailed);
-        }
+        if (!changes.isLatest()) downloads.requireTheLatest();
         tasks = handIns.tasks().stream().filter(task -> isOpen() || isDue(task.exercise().id()))
                 .toList();
         handMarks = readMarks();
@@ -112,7 +110,7 @@ public final class Intake {
         keepOneSpelling(Week.Table.EXTENSIONS, Extension::of);
         keepOneSpelling(Week.Table.HANDED_IN, name -> new Extension(name, ""));
         extensions = new Extensions(this.week, students);
-        times = new HandInTimes(this.week, students, extensions, store, mailed);
+        times = new HandInTimes(this.week, students, extensions, store);
         times.check(work);
         forgetOldPenalties();
         if (earlier != null) carryOver();
@@ -273,13 +271,6 @@ public final class Intake {
                 + Plural.of(before.size(), "student") + " who have marks in " + out
                 + "; name this assignment's download of the whole class, "
                 + "or give these another --out");
-    }
-
-    private static void requireAllOf(MailedWork mailed) {
-        if (mailed.missing().isEmpty()) return;
-        throw WrongUse.because("these submissions lack the work that you had added for "
-                + Console.some(mailed.missing()) + ". Unpack the download and add it again, or add "
-                + "--latest to go on without it");
     }
 
     /** Null unless this run names other submissions than the last one did. */

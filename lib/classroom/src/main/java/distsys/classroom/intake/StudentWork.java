@@ -6,6 +6,7 @@ import distsys.classroom.uploads.Stamp;
 import distsys.classroom.uploads.Submission;
 import distsys.classroom.uploads.UnreadFile;
 import distsys.classroom.week.Catalogue;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -48,6 +49,18 @@ public record StudentWork(Student student, List<Submission> files, List<Task> ta
         files.forEach(file -> all.add(Digest.of(file.work() + "|" + new TreeMap<>(file.prose()))));
         unread.stream().map(UnreadFile::digest).filter(one -> !one.isEmpty()).forEach(all::add);
         return Digest.of(all.toString());
+    }
+
+    /** With every written answer that the files may hold, whether it is due or not. */
+    List<Answer> answers() {
+        var all = new ArrayList<Answer>();
+        for (Task task : tasks) {
+            task.submission().stampsOf(task.name()).forEach(stamp ->
+                    all.add(new Answer(task.exercise().id(), task.work(), stamp)));
+        }
+        withAnswers(_ -> true).written().forEach((id, answer) ->
+                answer.stamps().forEach(stamp -> all.add(new Answer(id, answer.digest(), stamp))));
+        return all;
     }
 
     boolean has(Stamp.Source source) {

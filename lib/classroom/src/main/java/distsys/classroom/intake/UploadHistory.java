@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Each version of a student's files that a run has seen, with the time that was known
@@ -21,9 +22,9 @@ import java.util.TreeSet;
  */
 final class UploadHistory {
 
-    /** For what Canvas says was on time, and for what it says was late. */
-    static final LocalDateTime EARLY = LocalDateTime.of(2000, 1, 1, 0, 0);
-    static final LocalDateTime UNKNOWN = LocalDateTime.of(9999, 1, 1, 0, 0);
+    private static final String FILE = "uploads.txt";
+    /** The time of what Canvas says was on time. */
+    private static final LocalDateTime EARLY = LocalDateTime.of(2000, 1, 1, 0, 0);
 
     /**
      * @param files     a digest of all of them
@@ -35,8 +36,7 @@ final class UploadHistory {
         static Sighting of(StudentWork all, LocalDateTime time) {
             StudentWork work = all.fromPlatform();
             var answers = new TreeSet<String>();
-            work.tasks().forEach(task -> answers.add(task.exercise().id() + " " + task.work()));
-            work.written().forEach((id, answer) -> answers.add(id + " " + answer.digest()));
+            work.answers().forEach(answer -> answers.add(answer.content()));
             return new Sighting(work.digest(), answers, false, time.toString());
         }
 
@@ -51,15 +51,13 @@ final class UploadHistory {
     }
 
     private final Store store;
-    private final String file;
     private final Map<String, List<Sighting>> sightings = new TreeMap<>();
     /** By student, this run's. */
     private final Map<String, Sighting> current = new HashMap<>();
 
-    UploadHistory(Store store, String file) {
+    UploadHistory(Store store) {
         this.store = store;
-        this.file = file;
-        store.load(file, new TypeReference<Map<String, List<Sighting>>>() {})
+        store.load(FILE, new TypeReference<Map<String, List<Sighting>>>() {})
                 .ifPresent(sightings::putAll);
     }
 
@@ -75,28 +73,28 @@ final class UploadHistory {
         if (!own.contains(now) && !isStale(student)) own.add(now);
     }
 
-    /** For a time that replaces whatever was known about these files. */
-    void correct(String student, Sighting now) {
+    /** For files that Canvas says were on time. */
+    void seeOnTime(String student, StudentWork work) {
+        Sighting now = Sighting.of(work, EARLY);
         current.put(student, now);
         List<Sighting> own = sightings.computeIfAbsent(student, _ -> new ArrayList<>());
-        own.removeIf(old -> old.files.equals(now.files));
-        own.add(now);
+        if (!own.contains(now)) own.add(now);
     }
 
-    /** Whether this time is known as that of other files, and cannot be that of these too. */
-    boolean isOfOtherFiles(String student, Sighting now) {
-        List<Sighting> own = sightings.getOrDefault(student, List.of());
-        return wouldBeStale(student, now) || !own.contains(now)
-                && own.stream().anyMatch(old -> old.time.equals(now.time))
-                && own.stream().anyMatch(old -> old.files.equals(now.files)
-                        && old.at().isBefore(UNKNOWN));
+    boolean wasOnTime(String student, String answer) {
+        return versionsWith(student, answer).anyMatch(old -> old.at().equals(EARLY));
     }
 
-    /** Like {@link #correct}, but what is known about these files stays. */
-    void add(String student, Sighting now) {
-        current.put(student, now);
-        List<Sighting> own = sightings.computeIfAbsent(student, _ -> new ArrayList<>());
-        if (own.stream().noneMatch(old -> old.files.equals(now.files))) own.add(now);
+    /** Whether other files than this run's have had this answer. */
+    boolean isInOtherVersion(String student, String answer) {
+        Sighting now = current.get(student);
+        return versionsWith(student, answer).anyMatch(old -> now == null
+                || !old.files.equals(now.files));
+    }
+
+    private Stream<Sighting> versionsWith(String student, String answer) {
+        return sightings.getOrDefault(student, List.of()).stream()
+                .filter(old -> old.answers.contains(answer));
     }
 
     /** The first time that this run's very files have had. */
@@ -107,17 +105,7 @@ final class UploadHistory {
 
     /** Whether an answer is new, although the time is that of an earlier version. */
     boolean isStale(String student) {
-        return wouldBeStale(student, current.get(student));
-    }
-
-    /** Whether the files have changed since their time was known, but not this answer. */
-    boolean isOlderThanChange(String student, String answer) {
-        return current.containsKey(student) && isStale(student)
-                && sightings.get(student).stream().anyMatch(old -> old.answers.contains(answer)
-                        && old.time.equals(current.get(student).time));
-    }
-
-    private boolean wouldBeStale(String student, Sighting now) {
+        Sighting now = current.get(student);
         List<Sighting> own = sightings.getOrDefault(student, List.of());
         return !own.contains(now) && own.stream().anyMatch(old -> !old.hasUnread
                 && !old.files.equals(now.files)
@@ -145,6 +133,6 @@ final class UploadHistory {
     }
 
     void save() throws IOException {
-        if (!sightings.isEmpty()) store.save(file, sightings);
+        if (!sightings.isEmpty()) store.save(FILE, sightings);
     }
 }

@@ -17,6 +17,14 @@ public record HandInTime(Instant earliest, Instant latest) {
         return one.isAfter(other) ? new HandInTime(other, one) : new HandInTime(one, other);
     }
 
+    public boolean isExact() {
+        return earliest.equals(latest);
+    }
+
+    public HandInTime noLaterThan(Instant time) {
+        return new HandInTime(between(earliest, time).earliest, between(latest, time).earliest);
+    }
+
     /** The time of work that was complete only when this and the other part had arrived. */
     public HandInTime completedBy(HandInTime other) {
         return new HandInTime(between(earliest, other.earliest).latest,

@@ -150,6 +150,6 @@ record Attention(Gradebook book) {
     }
 
     private static String mark(Line line, String id) {
-        return "give one with --mark \"" + line.name() + "/" + id + "=POINTS\".";
+        return "give a mark with --mark \"" + line.name() + "/" + id + "=POINTS\".";
     }
 }

@@ -1,0 +1,26 @@
+package distsys.classroom.intake;
+
+import distsys.classroom.uploads.Stamp;
+import distsys.classroom.uploads.Stamp.Source;
+
+/**
+ * What has a time of its own: one version of an answer, as it arrived by one way.
+ *
+ * @param digest of its text or code
+ */
+record Answer(String exercise, String digest, Stamp stamp) {
+
+    /** The same in every download that has it. */
+    String content() {
+        return exercise + " " + digest;
+    }
+
+    /** The same, but a mailed copy differs from that on the platform. */
+    String key() {
+        return isMailed() ? content() + " mailed" : content();
+    }
+
+    boolean isMailed() {
+        return stamp.source() == Source.ADDED;
+    }
+}

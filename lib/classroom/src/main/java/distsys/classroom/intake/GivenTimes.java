@@ -1,0 +1,147 @@
+package distsys.classroom.intake;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import distsys.classroom.marks.HandInTime;
+import distsys.classroom.results.Store;
+import distsys.classroom.roster.ClassList;
+import distsys.classroom.roster.Student;
+import distsys.classroom.week.Times;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * Which answers each time from {@code --handed-in} is about. The option names only a student, and
+ * stays in the settings. So a time is tied to answers when it is first seen, and an answer that
+ * arrives later never gets it.
+ */
+final class GivenTimes {
+
+    private static final String FILE = "given-times.txt";
+
+    /**
+     * @param time    as it was typed, so that a corrected {@code --time-zone} does not make it new
+     * @param files   the digest of the student's files when it was given
+     * @param answers the keys of those that it is about
+     * @param older   the keys of those that were there already, and so are no later
+     */
+    record Given(String time, String files, TreeSet<String> answers, TreeSet<String> older) {}
+
+    private final Store store;
+    private final ZoneId zone;
+    /** The latest last. */
+    private final Map<Student, List<Given>> given = new HashMap<>();
+    /** The digest of each student's files in this run. */
+    private final Map<Student, String> files = new HashMap<>();
+
+    GivenTimes(Store store, ClassList students, ZoneId zone) {
+        this.store = store;
+        this.zone = zone;
+        store.load(FILE, new TypeReference<Map<String, List<Given>>>() {}).orElse(Map.of())
+                .forEach((key, own) -> students.lookUp(key).ifPresent(named -> named.students()
+                        .forEach(student -> given.put(student, new ArrayList<>(own)))));
+    }
+
+    /**
+     * Ties a new time to the answers that need one. If none does, it corrects the time that was
+     * given for these files, or else overrules the platform for what is new in them.
+     *
+     * @param time      as the settings have it; null if they have none
+     * @param needsTime whether nothing but the instructor can say when an answer arrived
+     * @param isOlder   whether an answer was in an earlier version of the files
+     * @return false if the time is that of other files, and has no effect on these
+     */
+    boolean tie(StudentWork work, String time, Predicate<Answer> needsTime,
+                Predicate<Answer> isOlder) {
+        Student student = work.student();
+        if (time == null) given.remove(student);
+        if (time == null || work.stamps().findAny().isEmpty()) return true;
+        String now = work.digest();
+        files.put(student, now);
+        List<Given> own = given.computeIfAbsent(student, _ -> new ArrayList<>());
+        List<Answer> open = work.answers().stream().filter(one -> !covers(student, one)).toList();
+        TreeSet<String> needy = keys(open, needsTime);
+        Optional<Given> known = own.reversed().stream()
+                .filter(one -> instant(one.time()).equals(instant(time))).findFirst();
+        if (known.isPresent()) {
+            if (!known.get().files().equals(now)) {
+                return needy.isEmpty() && known.get() == own.getLast();
+            }
+            // The same files may answer more exercises once those are due.
+            known.get().answers().addAll(needy);
+            own.remove(known.get());
+            own.add(known.get());
+            return true;
+        }
+        TreeSet<String> chosen = needy.isEmpty() ? keys(open, isOlder.negate()) : needy;
+        boolean corrects = !own.isEmpty() && needy.isEmpty()
+                && (own.getLast().files().equals(now) || chosen.isEmpty());
+        if (corrects) chosen = own.removeLast().answers();
+        else if (chosen.isEmpty()) chosen = keys(open, _ -> true);
+        TreeSet<String> about = chosen;
+        // A mail says nothing about the files on the platform.
+        boolean isOfMail = work.answers().stream().filter(one -> about.contains(one.key()))
+                .allMatch(Answer::isMailed);
+        own.add(new Given(time, now, about,
+                keys(work.answers(), one -> !isOfMail && !one.isMailed())));
+        return true;
+    }
+
+    private static TreeSet<String> keys(List<Answer> answers, Predicate<Answer> which) {
+        return new TreeSet<>(answers.stream().filter(which).map(Answer::key).toList());
+    }
+
+    private Instant instant(String time) {
+        return Times.at(time, zone);
+    }
+
+    /** Whether a time has been given for this answer. */
+    boolean covers(Student student, Answer answer) {
+        return about(student, answer).isPresent();
+    }
+
+    boolean hasAny(Student student) {
+        return !of(student).isEmpty();
+    }
+
+    private List<Given> of(Student student) {
+        return given.getOrDefault(student, List.of());
+    }
+
+    private Optional<Given> about(Student student, Answer answer) {
+        return of(student).reversed().stream().filter(one -> one.answers().contains(answer.key()))
+                .findFirst();
+    }
+
+    /** @param known the answer's time without any that the instructor has given */
+    HandInTime applyTo(Student student, Answer answer, HandInTime known) {
+        HandInTime time = known;
+        Optional<Given> own = about(student, answer);
+        if (own.isPresent()) {
+            Instant at = instant(own.get().time());
+            // If other files have come since, a later time may have been meant for those.
+            boolean stands = own.get().files().equals(files.get(student)) || !known.isExact();
+            time = stands ? HandInTime.at(at) : known.noLaterThan(at);
+        }
+        for (Given later : of(student)) {
+            if (later.older().contains(answer.key())) {
+                time = time.noLaterThan(instant(later.time()));
+            }
+        }
+        return time;
+    }
+
+    void save() throws IOException {
+        var all = new TreeMap<String, List<Given>>();
+        given.forEach((student, own) -> all.put(student.key(), own));
+        store.save(FILE, all);
+    }
+}
