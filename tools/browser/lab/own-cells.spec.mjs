@@ -258,11 +258,15 @@ test('undo spares a restored cell in which another tab has typed', async ({ page
   await write(notebookCell(page, 2), '// mine');
   await page.keyboard.press('Escape');
   await expect(notebookCell(page, 2)).toBeFocused();
+  // Each change is saved before the next, so that no later save overwrites the other tab's.
+  const expectSaved = (source) =>
+    expect.poll(() => [lab.read(PATH).cells.at(-1).source].flat().join('')).toBe(source);
+  await expectSaved('// mine');
   await page.keyboard.type('dd');
-  await expect(cells).toHaveCount(2);
+  await expectSaved('// 1');
   await page.keyboard.press('z');
-  await expect(cells).toHaveCount(3);
-  const saved = await lab.save(PATH);
+  await expectSaved('// mine');
+  const saved = lab.read(PATH);
   saved.cells[2].source = '// theirs';
   lab.write(PATH, saved);
   await page.evaluate(() => dispatchEvent(new Event('focus')));
