@@ -73,7 +73,7 @@ def parser() -> argparse.ArgumentParser:
     run.add_argument("--replace-grades", action="store_true",
                      help="export our marks even where the platform has a grade that is not from us")
     run.add_argument("--latest", action="store_true",
-                     help="use these downloads, although they seem older than the last run's, or lack its mailed work")
+                     help="use these downloads, although they seem older than the last run's, or lack files that you had put in")
     run.add_argument("--parallel", type=int, metavar="N", help="submissions at a time (2)")
     run.add_argument("--share", metavar="PART/PARTS",
                      help="do one part of the work, such as 3/40. All parts need the same options and the same --out, on a shared disk. "
@@ -82,8 +82,8 @@ def parser() -> argparse.ArgumentParser:
         "when a student handed in",
         "The first of these that has a time counts: (1) --handed-in; (2) the column 'Last modified (submission)' or 'Handed in' in the "
         "list of students; (3) Canvas's file name, unless it says LATE; (4) nbgrader's timestamp.txt; (5) the file's own time. If you "
-        "add a student's file to a platform's download, --handed-in is about that file. A deadline "
-        "includes its last minute. If the only times are those of a download or a copy, the run stops and says what to add.")
+        "add a student's file to a platform's download, --handed-in is about that file. It never counts for answers that arrive later. "
+        "A deadline includes its last minute. If the only times are those of a download or a copy, the run stops and says what to add.")
     parser.add_argument_group(
         "exit codes for a class",
         "0: everything was graded, apart from written answers. 1: something was not. 64: the command is unclear, or nothing can be "

@@ -247,7 +247,7 @@ class LaterDownloadsTest extends QuickWeek {
         assertEquals("13", totals().get("Ann"));
         write("in/Ann_11_assignsubmission_file/a.ipynb", "{");
         inMoodle("Bob_12", 10);
-        assertHas(grade(64), "earlier files of Ann");
+        assertHas(grade(64), "the files of Ann are an earlier version");
         Files.delete(in.resolve("Ann_11_assignsubmission_file/a.ipynb"));
         grade(1, "--mark", "Ann/" + CLOCK + "=8");
         assertEquals("13", totals().get("Ann"));
@@ -264,7 +264,7 @@ class LaterDownloadsTest extends QuickWeek {
         grade(0, "--handed-in", "Ann=2026-12-20T12:00Z");
         assertEquals("11", totals().get("Ann"));
         annHandsIn("_LATE", Map.of(CLOCK, 10, LOCK, 5));
-        grade(1, "--canvas-late", "1");
+        grade(1);
         assertEquals("time unknown", totals().get("Ann"));
         grade(0, "--handed-in", "Ann=2026-12-21T12:00Z");
         assertEquals("12", totals().get("Ann"));
@@ -278,6 +278,42 @@ class LaterDownloadsTest extends QuickWeek {
         grade(1);
         grade(0, "--handed-in", "Ann=2026-12-20T12:01Z");
         assertEquals("13", totals().get("Ann"));
+    }
+
+    @Test void aTimeThatComesBeforeItsDownloadDoesNotEraseTheEarlierOne() throws Exception {
+        annHandsIn("_LATE", Map.of(CLOCK, 2, LOCK, 5));
+        canvas(1);
+        grade(0, "--handed-in", "Ann=2026-12-18T20:00Z");
+        grade(0, "--handed-in", "Ann=2026-12-20T20:00Z");
+        annHandsIn("_LATE", Map.of(CLOCK, 10, LOCK, 5));
+        assertLacks(grade(1, "--canvas-late", "1"), "--canvas-late 1");
+        grade(0, "--handed-in", "Ann=2026-12-20T20:01Z");
+        assertEquals("11", totals().get("Ann"));
+    }
+
+    @Test void aMailAndALateUploadThatComeTogetherHaveATimeEach() throws Exception {
+        annHandsIn("_LATE", Map.of(LOCK, 5));
+        canvas(1);
+        changed(write("in/Ann.ipynb", answer(CLOCK, 10)), "2027-01-06T09:00:00Z");
+        grade(1, "--layout", "canvas", "--handed-in", "Ann=2026-12-23T12:00Z");
+        grade(1);
+        grade(0, "--canvas-late", "1");
+        assertEquals("9", totals().get("Ann"));
+        grade(0, "--handed-in", "Ann=2026-12-22T12:00Z");
+        assertEquals("10", totals().get("Ann"));
+    }
+
+    @Test void inAPlainFolderATimeIsForTheFilesThatSeemLate() throws Exception {
+        changed(write("in/ann/a.ipynb", answer(CLOCK, 10)), "2026-12-17T09:00:00Z");
+        changed(write("in/ann/b.ipynb", answer(LOCK, 5)), "2027-01-06T09:00:00Z");
+        Object[] options = {"--layout", "student", "--exercise", CLOCK, "--exercise", LOCK,
+            "--due", DUE, "--handed-in", "ann=2026-12-20T12:00Z"};
+        grade(0, options);
+        assertEquals("13", totals().get("ann"));
+        changed(write("in/ann/b.ipynb", answer(LOCK, 10)), "2027-01-07T09:00:00Z");
+        assertHas(grade(1, options), "was for earlier files");
+        grade(0, "--handed-in", "ann=2026-12-21T12:00Z");
+        assertEquals("17", totals().get("ann"));
     }
 
     @Test void aZeroForNothingWaitsOnceAnAnswerArrives() throws Exception {

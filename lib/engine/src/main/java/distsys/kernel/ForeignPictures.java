@@ -11,8 +11,7 @@ import java.nio.charset.StandardCharsets;
 import javax.imageio.ImageIO;
 import org.dflib.jjava.jupyter.kernel.display.Renderer;
 import org.dflib.jjava.jupyter.kernel.display.mime.MIMEType;
-import org.knowm.xchart.VectorGraphicsEncoder;
-import org.knowm.xchart.VectorGraphicsEncoder.VectorGraphicsFormat;
+import org.knowm.xchart.ChartEncoder;
 import org.knowm.xchart.internal.chartpart.Chart;
 import tech.tablesaw.api.Table;
 
@@ -38,7 +37,7 @@ final class ForeignPictures {
     private static String svg(Chart<?, ?> chart) {
         var out = new ByteArrayOutputStream();
         try {
-            VectorGraphicsEncoder.saveVectorGraphic(chart, out, VectorGraphicsFormat.SVG);
+            ChartEncoder.saveChart(chart, out, "svg");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -4,7 +4,7 @@ import distsys.classroom.uploads.Stamp;
 import distsys.classroom.uploads.Stamp.Source;
 
 /**
- * What has a time of its own: one version of an answer, as it arrived by one way.
+ * What has a time of its own: one version of an answer, uploaded or mailed.
  *
  * @param digest of its text or code
  */
@@ -15,7 +15,7 @@ record Answer(String exercise, String digest, Stamp stamp) {
         return exercise + " " + digest;
     }
 
-    /** The same, but a mailed copy differs from that on the platform. */
+    /** Tells a mailed answer from an equal one that was uploaded. */
     String key() {
         return isMailed() ? content() + " mailed" : content();
     }

@@ -77,8 +77,8 @@ final class DownloadOrder {
                 .map(ClassList.Named::name).distinct().toList();
         seen.put(MAILED, mailed.stream().map(Student::key).toList());
         if (!reverted.isEmpty() && doubts.isEmpty()) {
-            doubts.add("these submissions have earlier files of " + Console.some(reverted)
-                    + " than the last run had");
+            doubts.add("the files of " + Console.some(reverted) + " are an earlier version than "
+                    + "the last run had");
         }
         if (!withoutMail.isEmpty()) {
             doubts.add("these submissions lack the work that you had added for "
@@ -103,8 +103,8 @@ final class DownloadOrder {
     void requireTheLatest() {
         if (doubts.isEmpty()) return;
         throw WrongUse.because(String.join("; ", doubts) + ". Nothing was changed. Name the latest "
-                + "downloads, with any files that you had put into the earlier ones; or add "
-                + "--latest to use these");
+                + "downloads; if you had added or replaced files, unpack the zip and do that "
+                + "again. Or add --latest to use these as they are");
     }
 
     private static boolean isOlder(Path now, Path before) {

@@ -7,6 +7,7 @@ import distsys.classroom.roster.ClassList;
 import distsys.classroom.roster.Student;
 import distsys.classroom.week.Times;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -27,13 +28,24 @@ final class GivenTimes {
 
     private static final String FILE = "given-times.txt";
 
+    /** Times that are this close are taken for one hand-in's. */
+    private static final Duration SAME_HAND_IN = Duration.ofHours(1);
+
     /**
-     * @param time    as it was typed, so that a corrected {@code --time-zone} does not make it new
-     * @param files   the digest of the student's files when it was given
-     * @param answers the keys of those that it is about
-     * @param older   the keys of those that were there already, and so are no later
+     * @param time     as it was typed, so that a corrected {@code --time-zone} does not make it new
+     * @param replaced the time that it has corrected; empty if none
+     * @param files    the digest of the student's files when it was given
+     * @param ofMail   whether it is about mailed work, and so says nothing about the platform's
+     * @param answers  the keys of those that it is about
+     * @param older    the keys of those that were there already, and so are no later
      */
-    record Given(String time, String files, TreeSet<String> answers, TreeSet<String> older) {}
+    record Given(String time, String replaced, String files, boolean ofMail,
+                 TreeSet<String> answers, TreeSet<String> older) {
+
+        Given at(String other, String before, String now) {
+            return new Given(other, before, now, ofMail, answers, older);
+        }
+    }
 
     private final Store store;
     private final ZoneId zone;
@@ -68,31 +80,46 @@ final class GivenTimes {
         files.put(student, now);
         List<Given> own = given.computeIfAbsent(student, _ -> new ArrayList<>());
         List<Answer> open = work.answers().stream().filter(one -> !covers(student, one)).toList();
-        TreeSet<String> needy = keys(open, needsTime);
+        List<Answer> needy = open.stream().filter(needsTime).toList();
         Optional<Given> known = own.reversed().stream()
                 .filter(one -> instant(one.time()).equals(instant(time))).findFirst();
         if (known.isPresent()) {
-            if (!known.get().files().equals(now)) {
-                return needy.isEmpty() && known.get() == own.getLast();
-            }
+            Given same = known.get();
+            if (!same.files().equals(now)) return needy.isEmpty() && same == own.getLast();
             // The same files may answer more exercises once those are due.
-            known.get().answers().addAll(needy);
-            own.remove(known.get());
-            own.add(known.get());
+            same.answers().addAll(keys(needy, one -> one.isMailed() == same.ofMail()));
+            own.remove(same);
+            own.add(same);
             return true;
         }
-        TreeSet<String> chosen = needy.isEmpty() ? keys(open, isOlder.negate()) : needy;
-        boolean corrects = !own.isEmpty() && needy.isEmpty()
-                && (own.getLast().files().equals(now) || chosen.isEmpty());
-        if (corrects) chosen = own.removeLast().answers();
-        else if (chosen.isEmpty()) chosen = keys(open, _ -> true);
-        TreeSet<String> about = chosen;
-        // A mail says nothing about the files on the platform.
-        boolean isOfMail = work.answers().stream().filter(one -> about.contains(one.key()))
-                .allMatch(Answer::isMailed);
-        own.add(new Given(time, now, about,
-                keys(work.answers(), one -> !isOfMail && !one.isMailed())));
+        List<Answer> fresh = open.stream().filter(isOlder.negate()).toList();
+        if (!needy.isEmpty()) {
+            withdrawEarlyCorrection(own, time);
+            own.add(given(work, time, needy));
+        } else if (!own.isEmpty() && (own.getLast().files().equals(now) || fresh.isEmpty())) {
+            Given last = own.removeLast();
+            own.add(last.at(time, last.time(), now));
+        } else {
+            own.add(given(work, time, fresh.isEmpty() ? open : fresh));
+        }
         return true;
+    }
+
+    /** Mailed work comes first, since it did not arrive together with the platform's. */
+    private static Given given(StudentWork work, String time, List<Answer> answers) {
+        boolean ofMail = answers.stream().anyMatch(Answer::isMailed);
+        return new Given(time, "", work.digest(), ofMail,
+                keys(answers, one -> one.isMailed() == ofMail),
+                keys(work.answers(), one -> !ofMail && !one.isMailed()));
+    }
+
+    /** A time that was given before its download was named has looked like a correction. */
+    private void withdrawEarlyCorrection(List<Given> own, String time) {
+        if (own.isEmpty() || own.getLast().replaced().isEmpty()) return;
+        Given last = own.getLast();
+        Duration apart = Duration.between(instant(last.time()), instant(time)).abs();
+        if (apart.compareTo(SAME_HAND_IN) > 0) return;
+        own.set(own.size() - 1, last.at(last.replaced(), "", last.files()));
     }
 
     private static TreeSet<String> keys(List<Answer> answers, Predicate<Answer> which) {
@@ -108,8 +135,9 @@ final class GivenTimes {
         return about(student, answer).isPresent();
     }
 
+    /** Whether a time has been given for anything of theirs but mailed work. */
     boolean hasAny(Student student) {
-        return !of(student).isEmpty();
+        return of(student).stream().anyMatch(one -> !one.ofMail());
     }
 
     private List<Given> of(Student student) {
@@ -127,8 +155,9 @@ final class GivenTimes {
         Optional<Given> own = about(student, answer);
         if (own.isPresent()) {
             Instant at = instant(own.get().time());
-            // If other files have come since, a later time may have been meant for those.
-            boolean stands = own.get().files().equals(files.get(student)) || !known.isExact();
+            // If other files have come since, a later time than the platform's was for those.
+            boolean stands = own.get().files().equals(files.get(student)) || !known.isExact()
+                    || !answer.stamp().source().isPlatform();
             time = stands ? HandInTime.at(at) : known.noLaterThan(at);
         }
         for (Given later : of(student)) {

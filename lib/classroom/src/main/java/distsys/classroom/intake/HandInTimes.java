@@ -41,7 +41,9 @@ import java.util.stream.IntStream;
 public final class HandInTimes {
 
     /** Why a time is not exact. */
-    public enum Doubt { CANVAS_LATE, ADDED, MOVED, NOT_IN_WORKSHEET, CONTRADICTED, UNNAMED_ZONE }
+    public enum Doubt {
+        CANVAS_LATE, LATE_AGAIN, ADDED, MOVED, NOT_IN_WORKSHEET, CONTRADICTED, UNNAMED_ZONE
+    }
 
     /**
      * What the platform, the list or the file says.
@@ -184,11 +186,11 @@ public final class HandInTimes {
     private void tieGivenTime(StudentWork work) {
         Student student = work.student();
         String time = given.get(student), option = "--handed-in \"" + student.name() + "=";
-        if (!givenTimes.tie(work, time, answer -> !known(student, answer).time().isExact(),
+        if (!givenTimes.tie(work, time, answer -> needsTime(work, answer),
                 answer -> history.isInOtherVersion(owner(student), answer.content()))) {
             notes.add(student.name() + "'s files have changed since you gave the time " + time
-                    + ". Give that of the new ones with " + option + "TIME\"; it must differ, if "
-                    + "only by a minute.");
+                    + ". If new files lack a time, give it with " + option + "TIME\"; it must "
+                    + "differ, if only by a minute.");
         } else if (time != null && isListed(student) && !work.has(Source.ADDED)
                 && work.has(Source.MOODLE)
                 && Times.at(time, week.zone()).isBefore(listed.get(student))) {
@@ -196,6 +198,25 @@ public final class HandInTimes {
                     + "you gave; to use " + local(listed.get(student)) + ", add " + option
                     + "none\".");
         }
+    }
+
+    private boolean needsTime(StudentWork work, Answer answer) {
+        Known known = known(work.student(), answer);
+        // Then a new time can still correct that of their mail.
+        if (work.has(Source.ADDED) && hasUsualLateness(work.student(), answer, known)) return false;
+        return !known.time().isExact() || isLateByFile(work.student(), answer);
+    }
+
+    /** Whether {@code --canvas-late} applies: not to someone whose time was once looked up. */
+    private boolean hasUsualLateness(Student student, Answer answer, Known known) {
+        return known.doubt() == Doubt.CANVAS_LATE && !givenTimes.hasAny(student)
+                && deadlines.has(answer.exercise()) && week.get(Setting.CANVAS_LATE) != null;
+    }
+
+    /** Such a file may have been saved long after it arrived. */
+    private boolean isLateByFile(Student student, Answer answer) {
+        return answer.stamp().source() == Source.FILE && !isListed(student)
+                && answer.stamp().at().isAfter(extensions.due(student, answer.exercise()));
     }
 
     private void requireFreshWorksheet(List<StudentWork> inMoodle, String why) {
@@ -225,11 +246,13 @@ public final class HandInTimes {
 
     private HandInTime of(Student student, Answer answer) {
         Known known = known(student, answer);
-        // For someone whose lateness was once looked up, the usual number of days is a bad guess.
-        if (known.doubt() == Doubt.CANVAS_LATE && !givenTimes.hasAny(student)
-                && deadlines.has(answer.exercise()) && week.get(Setting.CANVAS_LATE) != null) {
+        if (hasUsualLateness(student, answer, known)) {
             return HandInTime.at(deadlines.of(answer.exercise())
                     .plus(Duration.ofDays(week.number(Setting.CANVAS_LATE))));
+        }
+        if (givenTimes.hasAny(student)
+                && (known.doubt() == Doubt.CANVAS_LATE || isLateByFile(student, answer))) {
+            known = new Known(Doubt.LATE_AGAIN);
         }
         HandInTime time = givenTimes.applyTo(student, answer, known.time());
         if (!time.isExact()) doubts.put(student, known.doubt());
@@ -245,11 +268,9 @@ public final class HandInTimes {
         }
         return switch (stamp.source()) {
             case RECORDED -> new Known(stamp.at(), null);
-            case FILE -> new Known(stamp.at(),
-                    stamp.at().isAfter(extensions.due(student, answer.exercise()))
-                            ? "lateness comes from when the files were last changed; if that is "
-                                    + "wrong, give the time with --handed-in \"STUDENT=TIME\"."
-                            : null);
+            case FILE -> new Known(stamp.at(), !isLateByFile(student, answer) ? null
+                    : "lateness comes from when the files were last changed; if that is wrong, "
+                            + "give the time with --handed-in \"STUDENT=TIME\".");
             case ADDED -> new Known(HandInTime.between(Instant.MIN, stamp.at()), Doubt.ADDED, null);
             case CANVAS_ON_TIME -> new Known(Instant.MIN, null);
             case CANVAS_LATE -> history.wasOnTime(owner(student), answer.content())
