@@ -65,7 +65,7 @@ test('downloaded work can be graded and imported', { tag: '@firefox' }, async ({
 
   await test.step('an installed course grades it', async () => {
     const { stdout } = await course('grade', file, '--exercise', '15-lamport-clock', '--json');
-    expect(JSON.parse(stdout)).toMatchObject({ student: 'ann', points: 10 });
+    expect(JSON.parse(stdout)).toMatchObject({ student: 'student', points: 10 });
   });
 
   await test.step('an installed course imports it', async () => {
