@@ -295,12 +295,13 @@ class LaterDownloadsTest extends QuickWeek {
         annHandsIn("_LATE", Map.of(LOCK, 5));
         canvas(1);
         changed(write("in/Ann.ipynb", answer(CLOCK, 10)), "2027-01-06T09:00:00Z");
-        grade(1, "--layout", "canvas", "--handed-in", "Ann=2026-12-23T12:00Z");
-        grade(1);
+        assertHas(grade(1, "--layout", "canvas"), "for those files only");
+        assertHas(grade(1, "--handed-in", "Ann=2026-12-23T12:00Z"), "Ann's mailed " + CLOCK);
+        assertHas(grade(1), "SpeedGrader");
         grade(0, "--canvas-late", "1");
         assertEquals("9", totals().get("Ann"));
-        grade(0, "--handed-in", "Ann=2026-12-22T12:00Z");
-        assertEquals("10", totals().get("Ann"));
+        assertHas(grade(0, "--handed-in", "Ann=2026-12-21T12:00Z"), "Ann's " + LOCK);
+        assertEquals("7", totals().get("Ann"));
     }
 
     @Test void inAPlainFolderATimeIsForTheFilesThatSeemLate() throws Exception {
@@ -314,6 +315,18 @@ class LaterDownloadsTest extends QuickWeek {
         assertHas(grade(1, options), "was for earlier files");
         grade(0, "--handed-in", "ann=2026-12-21T12:00Z");
         assertEquals("17", totals().get("ann"));
+    }
+
+    @Test void inAPlainFolderATimeLeavesTheOtherFilesAlone() throws Exception {
+        changed(write("in/ann/a.ipynb", answer(CLOCK, 10)), "2027-01-06T09:00:00Z");
+        grade(0, "--layout", "student", "--exercise", CLOCK, "--exercise", LOCK, "--due", DUE,
+                "--handed-in", "ann=2026-12-20T12:00Z");
+        changed(write("in/ann/b.ipynb", answer(LOCK, 5)), "2026-12-17T09:00:00Z");
+        assertHas(grade(0, "--handed-in", "ann=2026-12-19T12:00Z"), "instead of 2026-12-20");
+        assertEquals("14", totals().get("ann"));
+        changed(write("in/ann/b.ipynb", answer(LOCK, 6)), "2027-01-07T09:00:00Z");
+        grade(0, "--handed-in", "ann=2026-12-18T12:00Z");
+        assertEquals("15", totals().get("ann"));
     }
 
     @Test void aZeroForNothingWaitsOnceAnAnswerArrives() throws Exception {

@@ -12,9 +12,11 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -37,7 +39,7 @@ final class GivenTimes {
      * @param files    the digest of the student's files when it was given
      * @param ofMail   whether it is about mailed work, and so says nothing about the platform's
      * @param answers  the keys of those that it is about
-     * @param older    the keys of those that were there already, and so are no later
+     * @param older    the keys of those that the platform had already, and so are no later
      */
     record Given(String time, String replaced, String files, boolean ofMail,
                  TreeSet<String> answers, TreeSet<String> older) {
@@ -53,6 +55,7 @@ final class GivenTimes {
     private final Map<Student, List<Given>> given = new HashMap<>();
     /** The digest of each student's files in this run. */
     private final Map<Student, String> files = new HashMap<>();
+    private final Set<Student> tiedNow = new HashSet<>();
 
     GivenTimes(Store store, ClassList students, ZoneId zone) {
         this.store = store;
@@ -92,7 +95,9 @@ final class GivenTimes {
             own.add(same);
             return true;
         }
-        List<Answer> fresh = open.stream().filter(isOlder.negate()).toList();
+        // A plain file that does not seem late is no reason to give another time.
+        List<Answer> fresh = open.stream().filter(isOlder.negate())
+                .filter(one -> own.isEmpty() || one.stamp().source().isPlatform()).toList();
         if (!needy.isEmpty()) {
             withdrawEarlyCorrection(own, time);
             own.add(given(work, time, needy));
@@ -102,6 +107,7 @@ final class GivenTimes {
         } else {
             own.add(given(work, time, fresh.isEmpty() ? open : fresh));
         }
+        tiedNow.add(student);
         return true;
     }
 
@@ -110,7 +116,7 @@ final class GivenTimes {
         boolean ofMail = answers.stream().anyMatch(Answer::isMailed);
         return new Given(time, "", work.digest(), ofMail,
                 keys(answers, one -> one.isMailed() == ofMail),
-                keys(work.answers(), one -> !ofMail && !one.isMailed()));
+                keys(work.answers(), one -> !ofMail && one.stamp().source().isPlatform()));
     }
 
     /** A time that was given before its download was named has looked like a correction. */
@@ -128,6 +134,11 @@ final class GivenTimes {
 
     private Instant instant(String time) {
         return Times.at(time, zone);
+    }
+
+    /** The time that this run has seen for the first time, if any. */
+    Optional<Given> newFor(Student student) {
+        return tiedNow.contains(student) ? Optional.of(of(student).getLast()) : Optional.empty();
     }
 
     /** Whether a time has been given for this answer. */

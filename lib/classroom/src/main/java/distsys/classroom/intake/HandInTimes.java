@@ -186,7 +186,7 @@ public final class HandInTimes {
     private void tieGivenTime(StudentWork work) {
         Student student = work.student();
         String time = given.get(student), option = "--handed-in \"" + student.name() + "=";
-        if (!givenTimes.tie(work, time, answer -> needsTime(work, answer),
+        if (!givenTimes.tie(work, time, answer -> needsTime(student, answer),
                 answer -> history.isInOtherVersion(owner(student), answer.content()))) {
             notes.add(student.name() + "'s files have changed since you gave the time " + time
                     + ". If new files lack a time, give it with " + option + "TIME\"; it must "
@@ -198,13 +198,25 @@ public final class HandInTimes {
                     + "you gave; to use " + local(listed.get(student)) + ", add " + option
                     + "none\".");
         }
+        givenTimes.newFor(student).ifPresent(tied -> tellAbout(work, tied));
     }
 
-    private boolean needsTime(StudentWork work, Answer answer) {
-        Known known = known(work.student(), answer);
-        // Then a new time can still correct that of their mail.
-        if (work.has(Source.ADDED) && hasUsualLateness(work.student(), answer, known)) return false;
-        return !known.time().isExact() || isLateByFile(work.student(), answer);
+    /** The option names only the student, so the instructor must see where the time has gone. */
+    private void tellAbout(StudentWork work, GivenTimes.Given time) {
+        List<String> ids = work.answers().stream()
+                .filter(answer -> time.answers().contains(answer.key())).map(Answer::exercise)
+                .filter(id -> week.exercises().isEmpty() || week.exercises().contains(id))
+                .distinct().toList();
+        if (ids.isEmpty()) return;
+        notes.add(time.time() + " is now the time of " + work.student().name() + "'s "
+                + (time.ofMail() ? "mailed " : "") + Console.some(ids)
+                + (time.replaced().isEmpty() ? "" : ", instead of " + time.replaced())
+                + ". If you meant other files, add --handed-in \"" + work.student().name()
+                + "=none\" and start again.");
+    }
+
+    private boolean needsTime(Student student, Answer answer) {
+        return !known(student, answer).time().isExact() || isLateByFile(student, answer);
     }
 
     /** Whether {@code --canvas-late} applies: not to someone whose time was once looked up. */
@@ -255,7 +267,10 @@ public final class HandInTimes {
             known = new Known(Doubt.LATE_AGAIN);
         }
         HandInTime time = givenTimes.applyTo(student, answer, known.time());
-        if (!time.isExact()) doubts.put(student, known.doubt());
+        // The next time that is given will go to mailed work, so that is the one to ask for.
+        if (!time.isExact() && doubts.get(student) != Doubt.ADDED) {
+            doubts.put(student, known.doubt());
+        }
         if (known.note() != null && time.equals(known.time())) notes.add(known.note());
         return time;
     }

@@ -114,7 +114,8 @@ record Attention(Gradebook book) {
                     + "how much. Either " + GIVE_THE_TIME + ", or count all such work as one day "
                     + "late with --canvas-late 1";
             case LATE_AGAIN -> "The time that you gave was for earlier files, so " + GIVE_THE_TIME;
-            case ADDED -> "You have added their files to the download, so " + GIVE_THE_TIME;
+            case ADDED -> "You have added their files to the download, so " + GIVE_THE_TIME
+                    + ", for those files only";
             case MOVED -> "The worksheet has a new time for them, but their files are the same. "
                     + "Grade the latest download of the submissions, or " + GIVE_THE_TIME;
             case NOT_IN_WORKSHEET -> "The worksheet has no time for them; download it again, or "
