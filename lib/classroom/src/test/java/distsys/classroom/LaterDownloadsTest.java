@@ -297,11 +297,12 @@ class LaterDownloadsTest extends QuickWeek {
         changed(write("in/Ann.ipynb", answer(CLOCK, 10)), "2027-01-06T09:00:00Z");
         assertHas(grade(1, "--layout", "canvas"), "for those files only");
         assertHas(grade(1, "--handed-in", "Ann=2026-12-23T12:00Z"), "Ann's mailed " + CLOCK);
-        assertHas(grade(1), "SpeedGrader");
+        assertHas(grade(1), "SpeedGrader", "it must differ");
         grade(0, "--canvas-late", "1");
         assertEquals("9", totals().get("Ann"));
-        assertHas(grade(0, "--handed-in", "Ann=2026-12-21T12:00Z"), "Ann's " + LOCK);
+        assertHas(grade(0, "--handed-in", "Ann=2026-12-21T12:00Z"), "uploaded " + LOCK);
         assertEquals("7", totals().get("Ann"));
+        assertHas(grade(0, "--handed-in", "Ann=2026-12-23T12:00Z"), "it must differ");
     }
 
     @Test void inAPlainFolderATimeIsForTheFilesThatSeemLate() throws Exception {

@@ -72,7 +72,7 @@ final class GivenTimes {
      * @param time      as the settings have it; null if they have none
      * @param needsTime whether nothing but the instructor can say when an answer arrived
      * @param isOlder   whether an answer was in an earlier version of the files
-     * @return false if the time is that of other files, and has no effect on these
+     * @return false if the time is taken, and may have been meant for other answers
      */
     boolean tie(StudentWork work, String time, Predicate<Answer> needsTime,
                 Predicate<Answer> isOlder) {
@@ -88,12 +88,11 @@ final class GivenTimes {
                 .filter(one -> instant(one.time()).equals(instant(time))).findFirst();
         if (known.isPresent()) {
             Given same = known.get();
-            if (!same.files().equals(now)) return needy.isEmpty() && same == own.getLast();
-            // The same files may answer more exercises once those are due.
-            same.answers().addAll(keys(needy, one -> one.isMailed() == same.ofMail()));
-            own.remove(same);
-            own.add(same);
-            return true;
+            if (same.files().equals(now)) {
+                // The same files may answer more exercises once those are due.
+                same.answers().addAll(keys(needy, one -> one.isMailed() == same.ofMail()));
+            }
+            return same == own.getLast() && needy.stream().allMatch(one -> covers(student, one));
         }
         // A plain file that does not seem late is no reason to give another time.
         List<Answer> fresh = open.stream().filter(isOlder.negate())

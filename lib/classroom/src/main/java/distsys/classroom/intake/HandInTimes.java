@@ -188,9 +188,9 @@ public final class HandInTimes {
         String time = given.get(student), option = "--handed-in \"" + student.name() + "=";
         if (!givenTimes.tie(work, time, answer -> needsTime(student, answer),
                 answer -> history.isInOtherVersion(owner(student), answer.content()))) {
-            notes.add(student.name() + "'s files have changed since you gave the time " + time
-                    + ". If new files lack a time, give it with " + option + "TIME\"; it must "
-                    + "differ, if only by a minute.");
+            notes.add(time + " counts only for those files of " + student.name() + " that you "
+                    + "first gave it for. If others need a time, it must differ, if only by a "
+                    + "minute.");
         } else if (time != null && isListed(student) && !work.has(Source.ADDED)
                 && work.has(Source.MOODLE)
                 && Times.at(time, week.zone()).isBefore(listed.get(student))) {
@@ -209,10 +209,12 @@ public final class HandInTimes {
                 .distinct().toList();
         if (ids.isEmpty()) return;
         notes.add(time.time() + " is now the time of " + work.student().name() + "'s "
-                + (time.ofMail() ? "mailed " : "") + Console.some(ids)
+                + (time.ofMail() ? "mailed " : work.has(Source.ADDED) ? "uploaded " : "")
+                + String.join(" and ", ids)
                 + (time.replaced().isEmpty() ? "" : ", instead of " + time.replaced())
                 + ". If you meant other files, add --handed-in \"" + work.student().name()
-                + "=none\" and start again.");
+                + "=none\" and start again, or spare one exercise with --extension \""
+                + work.student().name() + "/ID=TIME\".");
     }
 
     private boolean needsTime(Student student, Answer answer) {
