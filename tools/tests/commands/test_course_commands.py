@@ -7,8 +7,7 @@ import sysconfig
 import venv
 import zipfile
 
-from course.base.steps import digest
-from course.install import kernel, nbgrader
+from course.install import kernel, nbgrader, packages
 
 from .harness import CommandTest, covers
 
@@ -48,7 +47,7 @@ class OwnCourse(CommandTest):
         (self.folder / ".course/nbgrader").mkdir()  # not a link itself: installing it again would clear the real one
         for entry in nbgrader.HOME.iterdir():
             (self.folder / ".course/nbgrader" / entry.name).symlink_to(entry)
-        self.write(".course/stamps/nbgrader", digest(str(self.folder), nbgrader.REQUIREMENTS))
+        self.write(".course/stamps/nbgrader", packages.inputs(str(self.folder), nbgrader.REQUIREMENTS))
         (self.folder / "exchange").mkdir()
         self.write("nbgrader_config.py", self.read("nbgrader_config.py") + 'c.Exchange.root = str(Path("exchange").resolve())\n')
 
@@ -81,6 +80,8 @@ class OwnCourse(CommandTest):
         released = self.folder / "exchange/distsys/outbound" / WRITTEN
         time = "2026-01-01 10:00:00.000000 UTC"
         submitted = shutil.copytree(released, self.folder / f"exchange/distsys/inbound/ann+{WRITTEN}+{time}+x")
+        answer = submitted / f"{WRITTEN}.ipynb"
+        answer.write_text(answer.read_text().replace("*Your answer.*", "The order is partial."))
         self.write(submitted / "timestamp.txt", time)
         self.write(submitted / "submission_secret.txt", "secret")
         self.course("nbgrader", "collect", WRITTEN)
