@@ -37,7 +37,7 @@ class Locales(unittest.TestCase):
 
     @slow
     def test_a_missing_locale_merges_no_students(self) -> None:
-        self.assertIn("2 students", self.grade("utf-8"))
+        self.assertRegex(self.grade("utf-8"), "(?s)Jörg has no total.*Jürg has no total")
 
     @slow
     @unittest.skipIf(sys.platform == "darwin", "macOS allows only UTF-8 in file names")
