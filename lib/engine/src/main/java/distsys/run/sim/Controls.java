@@ -20,62 +20,62 @@ public record Controls(Simulation<?> simulation) {
      * nothing if the run has a strict digest, keeps its fields or is being debugged.
      */
     public void deferText() {
-        simulation.deferText();
+        simulation.trace.recorder.deferText();
     }
 
     /** The events so far; null unless their text is deferred. */
     public EventLog log() {
-        return simulation.log();
+        return simulation.trace.recorder.log();
     }
 
     /** The events that have been kept so far. The list grows with the run. */
     public List<Event> events() {
-        return simulation.events();
+        return simulation.trace.recorder.events();
     }
 
     /** Sets how a message's type is found, for messages that stand for those of another process. */
     public void findTypesBy(Function<Object, String> typeOf) {
-        simulation.typeOf = typeOf;
+        simulation.faults.typeOf = typeOf;
     }
 
     /** A handler that throws such a thing ends there, and the run goes on. */
     public void excuse(Predicate<Throwable> isExcused) {
-        simulation.isExcused = isExcused;
+        simulation.handlers.isExcused = isExcused;
     }
 
     public String typeOf(Object message) {
-        return simulation.typeOf.apply(message);
+        return simulation.faults.typeOf.apply(message);
     }
 
     /** @param isOver is asked before every event */
     public void endWhen(BooleanSupplier isOver) {
-        simulation.endWhen(isOver);
+        simulation.observers.endWhen(isOver);
     }
 
     /**
      * The nodes as they are now, by index: a crashed one as it was, and null if it never started.
      */
     public static <N extends Node<?>> List<N> instances(Simulation<N> simulation) {
-        return simulation.instances();
+        return simulation.nodes.instances();
     }
 
     public int nodes() {
-        return simulation.ids.size();
+        return simulation.nodes.ids.size();
     }
 
     /** How many deliveries, losses, timers and faults have been handled. */
     public long steps() {
-        return simulation.handled();
+        return simulation.handled;
     }
 
     /** The delays of the timers so far, each rounded down to a power of two, as bits. */
     public long timeScales() {
-        return simulation.timeScales;
+        return simulation.timers.timeScales();
     }
 
     /** Makes sure that there is an event at this time. */
     public void wakeAt(long time) {
-        simulation.schedule(time, 0, () -> { });
+        simulation.faults.schedule(time, 0, () -> { });
     }
 
     /**
@@ -83,7 +83,7 @@ public record Controls(Simulation<?> simulation) {
      * messages and timers. Returns false if the next event is earlier.
      */
     public boolean putFaultsFirst(long time) {
-        return simulation.putFaultsFirst(time);
+        return simulation.faults.putFaultsFirst(time);
     }
 
     /**
@@ -93,12 +93,12 @@ public record Controls(Simulation<?> simulation) {
      *                 the settings' own in a plan
      */
     public void begin(Fault fault, int position) {
-        simulation.begin(fault, position);
+        simulation.faults.begin(fault, position);
     }
 
     /** Ends a fault that has begun without an end. */
     public void end(Fault fault, int position, long time) {
-        simulation.end(fault, position, time);
+        simulation.faults.end(fault, position, time);
     }
 
     /**
@@ -106,11 +106,11 @@ public record Controls(Simulation<?> simulation) {
      * true.
      */
     public void crashBeforeSync(int node, BooleanSupplier isNow) {
-        simulation.node(node).crashBeforeSync(isNow);
+        simulation.nodes.all[node].crashBeforeSync(isNow);
     }
 
     /** At this time, a timer with this immutable value fires at this node, unless it is down. */
     public void cue(int node, long time, Object value) {
-        simulation.cue(node, time, value);
+        simulation.faults.cue(node, time, value);
     }
 }

@@ -77,9 +77,13 @@ public final class Guide extends Detour implements Choices {
         var simulation = new Simulation<N>(instant, example.nodes(), factories, Supervision.none(), guide);
         guide.attach(simulation);
         Glimpse glimpse = guide.new Now();
-        simulation.endWhen(() -> {
+        simulation.observers.endWhen(() -> {
             String claim = broken.apply(glimpse);
-            if (claim != null) simulation.violate(guide.current == null ? 0 : Math.max(0, guide.current.node), claim);
+            if (claim != null) {
+                var violated = new Supervision.Violated(claim);
+                SimNode at = simulation.nodes.all[guide.current == null ? 0 : Math.max(0, guide.current.node)];
+                simulation.failures.at(at, violated.getMessage(), violated);
+            }
             return claim != null;
         });
         return simulation.run();
@@ -140,7 +144,7 @@ public final class Guide extends Detour implements Choices {
         current = super.remove();
         pending.remove(current);
         Event step = steps.get(current);
-        if (step != null && !current.cancelled && current.way != Item.LOST && simulation.node(step.node().index()).up) schedule.halt(step);
+        if (step != null && !current.cancelled && current.way != Item.LOST && simulation.nodes.all[step.node().index()].up) schedule.halt(step);
         return current;
     }
 
@@ -148,7 +152,7 @@ public final class Guide extends Detour implements Choices {
     private long original() {
         if (current != null) return steps.containsKey(current) ? steps.get(current).seq() : Event.NONE;
         // Nodes start in order, so the one that is starting is the last one that is up.
-        return example.keptOfKind(Kind.START).reversed().stream().filter(e -> simulation.node(e.node().index()).up).mapToLong(Event::seq)
+        return example.keptOfKind(Kind.START).reversed().stream().filter(e -> simulation.nodes.all[e.node().index()].up).mapToLong(Event::seq)
                 .findFirst().orElse(Event.NONE);
     }
 
@@ -163,15 +167,15 @@ public final class Guide extends Detour implements Choices {
     private final class Now implements Glimpse {
 
         @Override public List<NodeId> ids() {
-            return simulation.ids;
+            return simulation.nodes.ids;
         }
 
         @Override public Node<?> node(int index) {
-            return simulation.node(index).node;
+            return simulation.nodes.all[index].node;
         }
 
         @Override public boolean isUp(int index) {
-            return simulation.node(index).up;
+            return simulation.nodes.all[index].up;
         }
 
         @Override public List<InFlight> messages() {
@@ -185,11 +189,11 @@ public final class Guide extends Detour implements Choices {
         }
 
         @Override public Object onDisk(int index, String key) {
-            return simulation.node(index).disk().read(key, null);
+            return simulation.nodes.all[index].disk().read(key, null);
         }
 
         @Override public int crashes() {
-            return simulation.crashes();
+            return simulation.life.crashes();
         }
     }
 }

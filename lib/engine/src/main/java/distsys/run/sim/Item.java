@@ -54,6 +54,11 @@ final class Item {
         return new Item(FAULT, time, Simulation.NOBODY, Simulation.NOBODY, Simulation.NOBODY, action, Event.NONE, Said.NOTHING, key);
     }
 
+    /** @param cause the number of the event that set it */
+    static Item timer(long time, int node, Object value, long cause, Said said, long key) {
+        return new Item(FIRE, time, node, Simulation.NOBODY, Simulation.NOBODY, value, cause, said, key);
+    }
+
     /** A duplicate of this message. */
     Item copy(long arrival, long ownKey) {
         var copy = new Item(kind, arrival, node, from, sender, what, cause, said, ownKey);

@@ -87,16 +87,16 @@ final class Picks extends Detour {
 
     /** Instead of the node's next send or sync; if this instant has no more of them, at its end. */
     private void crash(int index, Fault.CrashAtSend fault) {
-        SimNode node = simulation.node(index);
+        SimNode node = simulation.nodes.all[index];
         long now = simulation.now(), seed = simulation.settings.seed();
         node.crashAfter(0);
         pass(Item.action(now, key(seed, index, now), () -> {
             node.crashAfter(Host.NEVER);
-            simulation.crash(node);
+            simulation.life.crash(node);
         }));
         if (fault.downFor() == null) return;
         long restart = Math.addExact(now, fault.downFor().toNanos());
-        pass(Item.action(restart, key(seed, index, restart), () -> simulation.restart(node)));
+        pass(Item.action(restart, key(seed, index, restart), () -> simulation.life.start(node)));
     }
 
     /** For the draws of such a crash or restart. It depends only on what a trace tells, so that a {@link Schedule} can repeat them. */

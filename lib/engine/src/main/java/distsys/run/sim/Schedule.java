@@ -103,7 +103,7 @@ final class Schedule implements EventQueue, Choices {
     }
 
     private SimNode node(Event e) {
-        return simulation.node(e.node().index());
+        return simulation.nodes.all[e.node().index()];
     }
 
     @Override public int size() {
@@ -115,7 +115,7 @@ final class Schedule implements EventQueue, Choices {
     }
 
     @Override public void add(Item item) {
-        List<NodeId> ids = simulation.ids;
+        List<NodeId> ids = simulation.nodes.ids;
         switch (item.kind) {
             case Item.DELIVER -> sent.computeIfAbsent(ids.get(item.sender) + ">" + ids.get(item.node), k -> new ArrayList<>()).add(item);
             case Item.FIRE -> {
@@ -193,15 +193,15 @@ final class Schedule implements EventQueue, Choices {
         long key = isPicked ? Picks.key(simulation.settings.seed(), e.node().index(), e.time()) : e.seq();
         return switch (e.kind()) {
             case CRASH -> Item.action(e.time(), key, () -> crash(node(e), e.payload()));
-            case RESTART, START -> Item.action(e.time(), key, () -> simulation.restart(node(e)));
+            case RESTART, START -> Item.action(e.time(), key, () -> simulation.life.start(node(e)));
             default -> throw cannot(e, "the cluster's settings have no such fault");
         };
     }
 
     /** The explorer says which of the unsynced writes survive. */
     private void crash(SimNode node, String spared) {
-        if (spared.isEmpty()) simulation.crash(node);
-        else simulation.crash(node, Spared.of(spared, node.disk().unsynced()));
+        if (spared.isEmpty()) simulation.life.crash(node);
+        else simulation.life.crash(node, Spared.of(spared, node.disk().unsynced()));
     }
 
     /** {@code 12: 1/3 0/2; 15: 0/2}: in the handler of event 12 the second of three, then the first of two. */

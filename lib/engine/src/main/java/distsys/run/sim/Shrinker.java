@@ -228,7 +228,8 @@ public final class Shrinker<N extends Node<?>> {
         var faults = new ArrayList<>(kept.faults());
         for (int i = 0; i < ids.size(); i++) if (!kept.nodes().contains(i)) faults.add(new Fault.Join(NEVER, i));
         Settings changed = settings.withFaults(faults).withUntil(kept.until());
-        var simulation = new Simulation<N>(changed, ids, factories, wanted, new CalendarQueue(), kept.lost());
-        return new Ran<>(runner.apply(simulation), simulation.deliveredKeys());
+        var simulation = new Simulation<N>(changed, ids, factories, wanted, new CalendarQueue(), kept.lost(), ids.size(), ids.size());
+        var losses = (ChosenLosses.Shrinking) simulation.network.chosenLosses;
+        return new Ran<>(runner.apply(simulation), losses.deliveredKeys());
     }
 }

@@ -13,9 +13,11 @@ import distsys.run.tape.Tape;
 import distsys.run.world.CrashedInside;
 import distsys.run.world.Host;
 import distsys.run.world.Keyring;
+import distsys.run.world.Liar;
 import distsys.run.world.NodeClock;
 import distsys.run.world.NodeDisk;
 import distsys.run.world.Peers;
+import distsys.trace.Canon;
 import distsys.trace.Times;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -76,21 +78,21 @@ final class SimNode implements Context, Host {
     }
 
     @Override public List<NodeId> members() {
-        return simulation.members;
+        return simulation.nodes.members;
     }
 
     @Override public List<NodeId> peers() {
-        if (peers == null) peers = index < simulation.members.size() ? new Peers(simulation.members, index) : simulation.members;
+        if (peers == null) peers = index < simulation.nodes.members.size() ? new Peers(simulation.nodes.members, index) : simulation.nodes.members;
         return peers;
     }
 
     @Override public NodeId anyPeer() {
-        Roster roster = simulation.roster;
+        Roster roster = simulation.nodes.roster;
         return roster.drawn(drawPeer(roster.members, index));
     }
 
     @Override public List<NodeId> group() {
-        return simulation.group(index);
+        return simulation.nodes.group(index);
     }
 
     @Override public Duration now() {
@@ -111,7 +113,7 @@ final class SimNode implements Context, Host {
 
     @Override public NodeDisk disk() {
         admits("disk()");
-        if (disk == null) disk = new NodeDisk(simulation.ids, this::beforeSync, this::afterSync);
+        if (disk == null) disk = new NodeDisk(simulation.nodes.ids, this::beforeSync, this::afterSync);
         return disk;
     }
 
@@ -123,8 +125,21 @@ final class SimNode implements Context, Host {
     @Override public void send(NodeId to, Object msg) {
         if (!admits("send(…)")) return;
         try (var _ = Tape.mute()) {
-            simulation.send(this, to, msg);
+            transmit(to, msg);
         }
+    }
+
+    private void transmit(NodeId to, Object msg) {
+        Simulation<?> run = simulation;
+        int receiver = run.nodes.roster.index(to);
+        if (receiver == Simulation.NOBODY) {
+            throw new IllegalArgumentException("there is no node " + to + " to send " + Canon.text(msg) + " to");
+        }
+        long key = run.event.nextKey();
+        if (run.picks != null && up) run.picks.beforeSending(index, receiver, msg);
+        if (hasTrouble()) run.life.beforeEffect(this, () -> Halt.beforeSending(msg, to));
+        if (lie() == null) run.network.send(this, index, receiver, msg, key);
+        else Liar.send(run.faults, this, to, msg, key);
     }
 
     private void beforeSync() {
@@ -134,7 +149,7 @@ final class SimNode implements Context, Host {
 
     private void maybeCrashBeforeSync() {
         if (trouble.effects != NEVER && trouble.crashesAtSync != null && trouble.crashesAtSync.getAsBoolean()) trouble.effects = 0;
-        simulation.effect(this, () -> Halt.BEFORE_SYNC);
+        simulation.life.beforeEffect(this, () -> Halt.BEFORE_SYNC);
     }
 
     void crashBeforeSync(BooleanSupplier isNow) {
@@ -142,24 +157,24 @@ final class SimNode implements Context, Host {
     }
 
     private void afterSync() {
-        if (admits("disk()")) simulation.synced(this);
+        if (admits("disk()")) simulation.life.synced(this);
     }
 
     private boolean admits(String call) {
-        return simulation.confinement.admits(this, call);
+        return simulation.handlers.confinement.admits(this, call);
     }
 
     @Override public void handOver(Thread thread, Runnable wait) {
-        simulation.threads.handedOver(this, thread);
+        simulation.handlers.threads.handedOver(this, thread);
         admits("handOver(…)");
-        simulation.confinement.handOver(thread, wait);
+        simulation.handlers.confinement.handOver(thread, wait);
     }
 
     @Override public void after(Duration delay, Object msg) {
         if (!admits("after(…)")) return;
         mustLive();
         try (var _ = Tape.mute()) {
-            simulation.set(this, delay, msg);
+            simulation.timers.set(this, delay, msg);
         }
     }
 
@@ -167,7 +182,7 @@ final class SimNode implements Context, Host {
         if (!admits("after(…)")) return;
         mustLive();
         try (var _ = Tape.mute()) {
-            simulation.work(this, work, msg);
+            simulation.timers.set(this, work, msg);
         }
     }
 
@@ -175,14 +190,14 @@ final class SimNode implements Context, Host {
         if (!admits("cancel(…)")) return;
         mustLive();
         try (var _ = Tape.mute()) {
-            simulation.cancel(this, msg);
+            simulation.timers.cancel(this, msg);
         }
     }
 
     @Override public void log(String text) {
         if (!admits("log(…)")) return;
         mustLive();
-        simulation.log(this, text);
+        simulation.trace.log(this, text);
     }
 
     @Override public Interval trueTime() {
@@ -190,7 +205,7 @@ final class SimNode implements Context, Host {
     }
 
     @Override public NodeId service(String name) {
-        return simulation.service(name);
+        return simulation.nodes.service(name);
     }
 
     @Override public <T> Signed<T> sign(T content) {
@@ -203,7 +218,7 @@ final class SimNode implements Context, Host {
 
     /** A fault takes it in hand. */
     @Override public NodeClock clock() {
-        simulation.clocksMayDrift();
+        simulation.timers.clocksMayDrift();
         return ownClock();
     }
 
@@ -336,7 +351,7 @@ final class SimNode implements Context, Host {
     }
 
     @Override public void slow(long more) {
-        simulation.nodesAreSlow();
+        simulation.network.nodesMayBeSlow();
         trouble().slowBy += more;
     }
 

@@ -4,6 +4,7 @@ import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Fault;
 import distsys.run.Settings;
+import distsys.run.Supervision;
 import distsys.run.world.Purpose;
 import distsys.trace.Event;
 import java.time.Duration;
@@ -58,9 +59,9 @@ public final class Steering {
                                                                List<? extends Supplier<? extends N>> factories,
                                                                Predicate<Steering> nemesis) {
         var steering = new Steering();
-        var simulation = new Simulation<N>(settings, ids, factories, steering.queue, members);
+        var simulation = new Simulation<N>(settings, ids, factories, Supervision.none(), steering.queue, null, members, ids.size());
         steering.simulation = simulation;
-        simulation.endWhen(() -> nemesis.test(steering));
+        simulation.observers.endWhen(() -> nemesis.test(steering));
         return simulation;
     }
 
@@ -71,7 +72,7 @@ public final class Steering {
 
     /** The events so far, as far as they are kept. The list grows with the run. */
     public List<Event> events() {
-        return simulation.events();
+        return simulation.trace.recorder.events();
     }
 
     /** Adds a fault, which must not begin in the past. */
@@ -81,7 +82,7 @@ public final class Steering {
 
     /** Ends a cut that was injected at an earlier time, without an end. */
     public void heal(Fault.Cut cut) {
-        simulation.heal(cut);
+        simulation.faults.heal(cut);
     }
 
     /** A copy of the message of this earlier send arrives after this delay, unless its link is cut by then. */
