@@ -6,6 +6,7 @@ import distsys.model.NodeId;
 import distsys.see.Shown;
 import distsys.see.view.Extras;
 import distsys.trace.Kind;
+import distsys.trace.Sides;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -95,7 +96,7 @@ public final class Sketch extends Copyable<Sketch> implements Shown {
     /** A partition between these boxes and those: {@code partition("phone", "laptop")}. It stops no arrow; {@link #lostArrow} does. */
     public Sketch partition(String boxes, String others) {
         Stream.of(boxes, others).flatMap(Sketch::words).forEach(this::known);
-        return with(sketch -> sketch.extras = extras.withPartition(boxes + " / " + others));
+        return with(sketch -> sketch.extras = extras.withPartition(Sides.of(words(boxes).toList(), words(others).toList(), false)));
     }
 
     /** Draws the arrows with these labels thick, because they carry the data. Call it after adding them. */

@@ -180,6 +180,11 @@ public record Trace(Map<String, String> settings, List<NodeId> nodes, List<Event
         return keptOfKind(kind);
     }
 
+    /** The faults among the events that were kept, each with its end, in the order in which they began. It costs a look at each event. */
+    public List<FaultInterval> faults() {
+        return FaultPairing.of(events);
+    }
+
     /** The events of one kind among those that were kept. It costs a look at each event. */
     public List<Event> keptOfKind(Kind kind) {
         var found = new ArrayList<Event>();

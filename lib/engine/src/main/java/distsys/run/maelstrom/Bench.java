@@ -13,6 +13,7 @@ import distsys.run.maelstrom.Child.Said;
 import distsys.run.maelstrom.Child.Stuck;
 import distsys.run.maelstrom.Child.Word;
 import distsys.trace.Kind;
+import distsys.trace.Sides;
 import distsys.trace.Times;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -370,7 +371,7 @@ public final class Bench implements AutoCloseable {
         switch (fault) {
             case Fault.Cut cut -> {
                 var sides = new boolean[][] {side(cut.from()), side(cut.to())};
-                String words = names(cut.from()) + " / " + names(cut.to());
+                String words = Sides.of(names(cut.from()), names(cut.to()), false).text();
                 agenda.at(at, () -> {
                     cuts.add(sides);
                     journal.note(time(), Kind.CUT, null, words);
@@ -417,8 +418,8 @@ public final class Bench implements AutoCloseable {
         return side;
     }
 
-    private String names(List<Integer> nodes) {
-        return String.join(" ", nodes.stream().sorted().map(plan.nodes()::get).toList());
+    private List<String> names(List<Integer> nodes) {
+        return nodes.stream().sorted().map(plan.nodes()::get).toList();
     }
 
     // ------------------------------------------------------------------ clients

@@ -3,12 +3,14 @@ package distsys.run.world;
 import distsys.run.Fault;
 import distsys.trace.Canon;
 import distsys.trace.Kind;
+import distsys.trace.Sides;
 import distsys.trace.Times;
 import java.time.Duration;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** Turns a plan of faults into actions at their times. */
 public final class Injector<H extends Host> {
@@ -84,7 +86,7 @@ public final class Injector<H extends Host> {
     }
 
     private void cut(Fault f, Links.Between between) {
-        String sides = names(between.from()) + (between.oneWay() ? "/> " : "/ ") + names(between.to()).strip();
+        String sides = Sides.of(names(between.from()), names(between.to()), between.oneWay()).text();
         Runnable heal = () -> {
             links.heal(between);
             note(Kind.HEAL, null, sides);
@@ -153,9 +155,7 @@ public final class Injector<H extends Host> {
         return others;
     }
 
-    private String names(boolean[] set) {
-        var names = new StringBuilder();
-        for (int i = 0; i < set.length; i++) if (set[i]) names.append(nodes[i].id().name()).append(' ');
-        return names.toString();
+    private List<String> names(boolean[] set) {
+        return IntStream.range(0, set.length).filter(i -> set[i]).mapToObj(i -> nodes[i].id().name()).toList();
     }
 }

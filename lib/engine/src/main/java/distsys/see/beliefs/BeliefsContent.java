@@ -198,7 +198,7 @@ public final class BeliefsContent {
         for (Cut c : Cut.of(trace)) {
             String end = c.heal() == null ? "" : " to " + rumour.moment(c.heal().time());
             out.append("From ").append(rumour.moment(c.cut().time())).append(end).append(" the network cuts ")
-                    .append(Words.sides(c.cut().payload())).append(". ");
+                    .append(Words.sides(c.sides())).append(". ");
         }
         var same = new LinkedHashMap<String, List<NodeId>>();
         for (NodeId m : shown) same.computeIfAbsent(Rumour.counts(standing(m).last().by()), _ -> new ArrayList<>()).add(m);

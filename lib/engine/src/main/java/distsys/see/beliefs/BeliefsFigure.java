@@ -203,7 +203,7 @@ public final class BeliefsFigure {
             Cast.tear(canvas, x1, x2, top - 13, false);
             canvas.line("cut", x1, top - 22, x1, bottom);
             if (c.heal() != null) canvas.line("cut", x2, top - 22, x2, bottom);
-            String name = Words.partition(c.cut().payload());
+            String name = Words.partition(c.sides());
             if (Sheet.BELIEFS.width("cutname", name) > x2 - x1 - 8) name = "partition";
             if (Sheet.BELIEFS.width("cutname", name) <= x2 - x1 - 8) canvas.text("cutname", x1 + 5, top - 26, name);
         }

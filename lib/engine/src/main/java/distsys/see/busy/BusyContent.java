@@ -8,6 +8,7 @@ import distsys.see.text.Down;
 import distsys.see.text.Hash;
 import distsys.see.text.Words;
 import distsys.trace.Event;
+import distsys.trace.FaultInterval;
 import distsys.trace.Kind;
 import distsys.trace.Plural;
 import distsys.trace.Times;
@@ -16,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 /** What a picture of work shows: the load of each processor and disk between two instants, and the words for it. */
@@ -24,11 +24,10 @@ public final class BusyContent {
 
     /** More parts of machines no one reads. */
     private static final int MOST = 80;
-    private static final Set<Kind> FAULTS = Set.of(Kind.CRASH, Kind.RESTART, Kind.FAULT, Kind.CALM);
 
     private final Trace trace;
     /** The events of the run that stop or slow down work, and those that end this. */
-    private final List<Event> faults;
+    private final List<FaultInterval> faults;
     private final List<Use> uses;
     /** The author's words for kinds of work. */
     private final Map<String, String> names;
@@ -40,7 +39,7 @@ public final class BusyContent {
     /** @param title null to say which work waited longest */
     public BusyContent(Trace trace, List<Use> uses, Map<String, String> names, String title, String subtitle, long from, long to) {
         this.trace = trace;
-        faults = trace.events().stream().filter(e -> FAULTS.contains(e.kind())).toList();
+        faults = trace.faults().stream().filter(fault -> fault.kind() != Kind.PAUSE).toList();
         this.names = names;
         this.uses = uses;
         this.title = title;
@@ -81,11 +80,10 @@ public final class BusyContent {
     /** When this node was a straggler, as far as it is shown. */
     List<Span> slow(NodeId node) {
         var spans = new ArrayList<Span>();
-        for (Event e : faults) {
+        for (FaultInterval fault : faults) {
+            Event e = fault.begin();
             if (e.kind() != Kind.FAULT || !node.equals(e.node()) || !e.type().equals("Straggler") || e.time() >= to) continue;
-            long end = faults.stream().filter(calm -> calm.kind() == Kind.CALM && calm.seq() > e.seq() && node.equals(calm.node())
-                    && calm.type().equals(e.type())).mapToLong(Event::time).findFirst().orElse(to);
-            if (end > from) spans.add(new Span(e.time(), end));
+            if (fault.endOr(to) > from) spans.add(new Span(e.time(), fault.endOr(to)));
         }
         return spans;
     }

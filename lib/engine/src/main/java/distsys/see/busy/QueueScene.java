@@ -7,8 +7,7 @@ import distsys.see.html.Sizes;
 import distsys.see.scene.Scene;
 import distsys.see.text.Down;
 import distsys.see.text.Scale;
-import distsys.trace.Event;
-import distsys.trace.Kind;
+import distsys.trace.FaultInterval;
 import distsys.trace.Plural;
 import distsys.trace.Trace;
 import java.math.BigDecimal;
@@ -49,17 +48,15 @@ public final class QueueScene implements Scene {
         Arrays.setAll(times, f -> end * f / STEPS);
         int chosen = (int) Math.round((double) at * STEPS / end);
         if (at >= 0) times[chosen] = at;
+        List<FaultInterval> intervals = trace.faults();
         all.forEach((node, requests) -> servers.add(new Server(node.toString(), requests,
-                Arrays.stream(times).mapToInt(t -> count(requests, r -> r.waits(t))).toArray(), Down.of(trace.events(), end + 1, node))));
+                Arrays.stream(times).mapToInt(t -> count(requests, r -> r.waits(t))).toArray(), Down.of(intervals, end + 1, node))));
         int peak = IntStream.rangeClosed(0, STEPS).boxed().max(Comparator.comparing(this::longest)).orElseThrow();
         key = at >= 0 ? chosen : peak;
         most = Math.max(Math.max(1, scale), longest(peak));
         longestWait = all.values().stream().flatMap(List::stream).mapToLong(r -> Math.min(end, r.begins()) - r.arrives()).max().orElse(0);
-        for (Event e : trace.events()) {
-            if (e.kind() != Kind.FAULT && e.kind() != Kind.CUT) continue;
-            trace.keptOfKind(e.kind() == Kind.CUT ? Kind.HEAL : Kind.CALM).stream()
-                    .filter(over -> over.seq() > e.seq() && over.payload().equals(e.payload())).findFirst()
-                    .ifPresent(over -> faults.add(new Down(e.time(), over.time(), false)));
+        for (FaultInterval fault : intervals) {
+            if (!fault.isOutage() && fault.end() != null) faults.add(new Down(fault.begin().time(), fault.end().time(), false));
         }
         servers.forEach(server -> faults.addAll(server.downs()));
     }

@@ -15,14 +15,17 @@ import distsys.see.lanes.LaneChart.Weight;
 import distsys.see.text.Cut;
 import distsys.see.text.Words;
 import distsys.trace.Event;
+import distsys.trace.FaultInterval;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 /** Adds a run's crashes, pauses and partitions to a chart, so that all kinds of lanes agree. */
 public final class Troubles {
@@ -67,9 +70,12 @@ public final class Troubles {
 
     private void addOutages() {
         var since = new LinkedHashMap<NodeId, Event>();
+        Set<Event> endings = trace.faults().stream().map(FaultInterval::end)
+                .collect(Collectors.toSet());
         for (Event e : trace.events()) {
             boolean begins = e.kind() == Kind.CRASH || e.kind() == Kind.PAUSE;
-            boolean ends = e.kind() == Kind.RESTART || e.kind() == Kind.RESUME;
+            boolean ends = e.kind() == Kind.RESTART
+                    || e.kind() == Kind.RESUME && endings.contains(e);
             if (!begins && !ends || !nodes.contains(e.node())) continue;
             Event begin = since.remove(e.node());
             if (begin != null) addOutage(begin, at(e));
@@ -141,9 +147,9 @@ public final class Troubles {
         double from = at(cut.cut()), to = cut.heal() == null ? LaneChart.AFTER : at(cut.heal());
         if (from > 1 || to <= 0 || ++partitions > MOST) return;
         List<Integer> walls = walls(cut);
-        String sides = Words.partition(cut.cut().payload());
+        String sides = Words.partition(cut.sides());
         // One tear says it all, if it cuts every lane from those on its other side, both ways.
-        boolean isPlain = walls.size() == 1 && !cut.cut().payload().contains("/>")
+        boolean isPlain = walls.size() == 1 && !cut.sides().isOneWay()
                 && nodes.stream().filter(Objects::nonNull).allMatch(node -> cut.side(node) >= 0);
         List<String> words = isPlain ? List.of("partition") : List.of(sides, "partition");
         for (int wall : walls) {

@@ -2,46 +2,38 @@ package distsys.see.text;
 
 import distsys.model.NodeId;
 import distsys.trace.Event;
+import distsys.trace.FaultInterval;
 import distsys.trace.Kind;
+import distsys.trace.Sides;
 import distsys.trace.Trace;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 
 /**
  * A partition: from its cut to its heal, or to the end of the run.
  *
- * @param cut  the event that parts them; its payload names the sides: {@code A B / C D E}
+ * @param cut  the event that parts them
  * @param heal the event that ends it, or null
- * @param side for each node the number of the side it is on, or -1
  */
-public record Cut(Event cut, Event heal, List<Integer> side) {
+public record Cut(Event cut, Event heal, Sides sides) {
 
+    /** Equal partitions that overlap are one: nothing heals until the last of them is over. */
     public static List<Cut> of(Trace trace) {
         var cuts = new ArrayList<Cut>();
-        for (Event e : trace.keptOfKind(Kind.CUT)) cuts.add(new Cut(e, heal(trace, e), sides(trace, e.payload())));
-        return cuts;
-    }
-
-    /** The first heal after the cut that names the same sides, or names none and so heals everything. */
-    private static Event heal(Trace trace, Event cut) {
-        for (Event e : trace.keptOfKind(Kind.HEAL)) {
-            if (e.seq() > cut.seq() && (e.payload().isBlank() || e.payload().equals(cut.payload()))) return e;
-        }
-        return null;
-    }
-
-    /** Names that are no nodes are passed over: the payload is for people first. */
-    private static List<Integer> sides(Trace trace, String payload) {
-        String[] parts = payload.split("[/|]");
-        var sides = new ArrayList<Integer>();
-        for (NodeId node : trace.nodes()) {
-            int side = -1;
-            for (int p = 0; p < parts.length; p++) {
-                if (List.of(parts[p].strip().split("[\\s,{}\\[\\]]+")).contains(node.name())) side = p;
+        var latest = new HashMap<Sides, Integer>();
+        for (FaultInterval fault : trace.faults()) {
+            if (fault.kind() != Kind.CUT) continue;
+            Sides sides = Sides.of(fault.begin());
+            Cut before = latest.containsKey(sides) ? cuts.get(latest.get(sides)) : null;
+            if (before != null && (before.heal == null || before.heal.seq() > fault.begin().seq())) {
+                cuts.set(latest.get(sides), new Cut(before.cut, fault.end(), sides));
+            } else {
+                latest.put(sides, cuts.size());
+                cuts.add(new Cut(fault.begin(), fault.end(), sides));
             }
-            sides.add(side);
         }
-        return sides;
+        return cuts;
     }
 
     public boolean during(long time) {
@@ -50,7 +42,7 @@ public record Cut(Event cut, Event heal, List<Integer> side) {
 
     /** The number of the side that this node is on, or -1. */
     public int side(NodeId node) {
-        return side.get(node.index());
+        return sides.sideOf(node);
     }
 
     /** The rows below which a band lies, if these nodes have the lines: the next one that is named is on another side. */

@@ -1,10 +1,9 @@
 package distsys.see.text;
 
 import distsys.model.NodeId;
-import distsys.trace.Event;
+import distsys.trace.FaultInterval;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -16,20 +15,12 @@ public record Down(long from, long to, boolean paused) {
 
     /** When a node was down or paused. */
     public static List<Down> of(Trace trace, NodeId node) {
-        return of(trace.events(), trace.end(), node);
+        return of(trace.faults(), trace.end(), node);
     }
 
-    /** The same from some of a run's events; a stretch that does not end among them lasts until {@code end}. */
-    public static List<Down> of(List<Event> events, long end, NodeId node) {
-        var all = new ArrayList<Down>();
-        Event since = null;
-        for (Event e : events) {
-            if (!node.equals(e.node())) continue;
-            boolean begins = e.kind() == Kind.CRASH || e.kind() == Kind.PAUSE, ends = e.kind() == Kind.RESTART || e.kind() == Kind.RESUME;
-            if (since != null && (begins || ends)) all.add(new Down(since.time(), e.time(), since.kind() == Kind.PAUSE));
-            if (begins || ends) since = begins ? e : null;
-        }
-        if (since != null) all.add(new Down(since.time(), end, since.kind() == Kind.PAUSE));
-        return all;
+    /** The same; a stretch that does not end among these faults lasts until {@code end}. */
+    public static List<Down> of(List<FaultInterval> faults, long end, NodeId node) {
+        return faults.stream().filter(fault -> fault.isOutage() && node.equals(fault.begin().node()))
+                .map(fault -> new Down(fault.begin().time(), fault.endOr(end), fault.kind() == Kind.PAUSE)).toList();
     }
 }

@@ -5,6 +5,7 @@ import distsys.run.Halt;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Plural;
+import distsys.trace.Sides;
 import distsys.trace.Times;
 import distsys.trace.Trace;
 import distsys.trace.TraceDetails;
@@ -62,16 +63,14 @@ public final class Words {
         return payload.substring(at + 1, closing(payload, at) - 1).replace("\\\"", "\"").replace("\\\\", "\\");
     }
 
-    /** The label on a partition's band, from the payload of its cut: {@code partition: A, B | C, D, E}. */
-    public static String partition(String payload) {
-        boolean oneWay = payload.contains("/>");
-        return "partition: " + (oneWay ? sides(payload) : payload.strip().replaceAll("\\s+", ", ").replaceAll("(, )?[/|](, )?", " | "));
+    /** The label on a partition's band: {@code partition: A, B | C, D, E}. */
+    public static String partition(Sides sides) {
+        return "partition: " + (sides.isOneWay() ? sides(sides) : sides.joined(", ", " | "));
     }
 
-    /** {@code A B from C D E}, from the payload of a cut or a heal; {@code A to B (one way)} if only that direction is cut. */
-    public static String sides(String payload) {
-        if (payload.contains("/>")) return payload.strip().replaceAll("\\s*/>\\s*", " to ") + " (one way)";
-        return payload.strip().replaceAll("\\s*[/|]\\s*", " from ");
+    /** {@code A B from C D E}; {@code A to B (one way)} if only that direction is cut. */
+    public static String sides(Sides sides) {
+        return sides.isOneWay() ? sides.joined(" ", " to ") + " (one way)" : sides.joined(" ", " from ");
     }
 
     /** A flag's name and value as a state: {@code not ready}, {@code has not voted}, {@code has no token}, {@code leads: no}. */
@@ -116,8 +115,8 @@ public final class Words {
             case SYNC -> node + " makes its disk durable";
             case CRASH -> node + " crashes" + inside(e) + (what.isEmpty() || Halt.is(e) ? "" : ": " + what);
             case RESTART -> node + " restarts";
-            case CUT -> "the network cuts " + sides(e.payload());
-            case HEAL -> "the network heals" + (what.isEmpty() ? "" : ": " + sides(e.payload()).replace(" from ", " and "));
+            case CUT -> "the network cuts " + sides(Sides.of(e));
+            case HEAL -> "the network heals" + (what.isEmpty() ? "" : ": " + sides(Sides.of(e)).replace(" from ", " and "));
             case PAUSE -> node + " pauses";
             case RESUME -> node + " goes on";
             case FAULT -> "fault" + (node.isEmpty() ? "" : " at " + node) + ": " + faultInFull(e);

@@ -1,6 +1,7 @@
 package distsys.see.timeline;
 
 import distsys.model.NodeId;
+import distsys.see.text.Cut;
 import distsys.see.text.Handlers;
 import distsys.see.text.Value;
 import distsys.see.view.Memory;
@@ -16,7 +17,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The bars, arrows and marks of a run. An instant is a time in nanoseconds or, if the picture goes by step, the number of an event. */
 final class Intervals {
@@ -73,6 +77,8 @@ final class Intervals {
         isByStep = trace.isExplored() || plan.parts().contains(LanePlan.Flag.BY_STEP);
         var nodes = new LinkedHashMap<NodeId, Known>();
         var unmarked = new ArrayList<>(plan.all(LanePlan.Marked.class).reversed());
+        Set<Long> changesNetwork = Cut.of(trace).stream().flatMap(cut -> Stream.of(cut.cut(), cut.heal())).filter(Objects::nonNull)
+                .map(Event::seq).collect(Collectors.toSet());
         long now = 0;
         for (Event e : trace.events()) {
             boolean isAtStart = e.kind() == Kind.START && e.time() == 0;
@@ -81,7 +87,7 @@ final class Intervals {
             if (e.isMessage()) message(e, now);
             if (e.kind().atNode() && e.node() != null) read(e, now, nodes.computeIfAbsent(e.node(), _ -> new Known()));
             if (e.kind() == Kind.FAIL) marks.add(new Mark(now, lane(e), e.node() + " fails", true));
-            if (e.kind() == Kind.CUT || e.kind() == Kind.HEAL) network.put(e, now);
+            if (changesNetwork.contains(e.seq())) network.put(e, now);
             for (LanePlan.Marked marked : List.copyOf(unmarked)) {
                 if (!marked.mark().event().test(e)) continue;
                 marks.add(new Mark(now, lane(e), marked.mark().label(), marked.mark().violation()));

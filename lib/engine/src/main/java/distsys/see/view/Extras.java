@@ -1,6 +1,7 @@
 package distsys.see.view;
 
 import distsys.see.cast.Hints;
+import distsys.trace.Sides;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -11,7 +12,7 @@ import java.util.stream.Stream;
  * @param partitions each as a cut's payload: {@code A B / C}
  * @param isSketch   whether the run only exists to move its arrows, so that its times mean nothing
  */
-public record Extras(Hints hints, List<String> things, List<String> partitions,
+public record Extras(Hints hints, List<String> things, List<Sides> partitions,
                      List<Callout> callouts, boolean isSketch) {
 
     public static final Extras NONE = empty(false), SKETCH = empty(true);
@@ -38,7 +39,7 @@ public record Extras(Hints hints, List<String> things, List<String> partitions,
         return new Extras(hints, words, partitions, callouts, isSketch);
     }
 
-    public Extras withPartition(String sides) {
+    public Extras withPartition(Sides sides) {
         return new Extras(hints, things, and(partitions, sides), callouts, isSketch);
     }
 

@@ -12,6 +12,7 @@ import distsys.see.text.Json.Index;
 import distsys.see.text.Words;
 import distsys.trace.Event;
 import distsys.trace.Kind;
+import distsys.trace.Sides;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -41,7 +42,7 @@ final class Film {
     private final Index<String> texts = new Index<>();
     private final Index<Piece.Pill> pills = new Index<>();
     private final Index<List<NodeId>> links = new Index<>();
-    private final Index<List<String>> partitions = new Index<>();
+    private final Index<List<Sides>> partitions = new Index<>();
     private final Index<List<?>> histories = new Index<>();
     /** One for all pieces, which collects their icons. */
     private final SvgCanvas canvas = new SvgCanvas(Piece.SHEET).keepingWidths();
@@ -237,7 +238,7 @@ final class Film {
         var meetings = new HashMap<List<Object>, Double>();
         parts.put("deaths", run.flights.stream().filter(flight -> flight.loss != null).map(flight -> {
             int link = links.of(List.of(flight.from(), flight.to()));
-            List<String> walls = Walls.separates(flight.end.partitions, flight.from(), flight.to()) ? flight.end.partitions
+            List<Sides> walls = Walls.separates(flight.end.partitions, flight.from(), flight.to()) ? flight.end.partitions
                     : flight.start.partitions;
             return Curve.round(100 * switch (flight.loss) {
                 case DOWN -> 0.96;
@@ -260,7 +261,7 @@ final class Film {
             else if (step.kind() == Kind.CRASH) all.add(moment(step, name + " crashes", Tone.FAULT, Icon.CRASH));
             else if (step.kind() == Kind.PAUSE) all.add(moment(step, name + " pauses", Tone.FAULT, Icon.PAUSE));
             else if (step.kind() == Kind.CUT) all.add(moment(step, "partition", Tone.FAULT, Icon.PARTITION));
-            else if (step.kind() == Kind.HEAL) all.add(moment(step, "heals", Tone.FAULT, Icon.HEAL));
+            else if (step.heals()) all.add(moment(step, "heals", Tone.FAULT, Icon.HEAL));
             else if (step.kind() == Kind.FAULT) all.add(moment(step, Words.fault(step.event.type()), Tone.FAULT, null));
             else if (isElected) all.add(moment(step, name + " leads", Tone.LEAD, Icon.CROWN));
         }

@@ -2,6 +2,7 @@ package distsys.see.view;
 
 import distsys.model.NodeId;
 import distsys.trace.Kind;
+import distsys.trace.Sides;
 import distsys.trace.TraceDetails.Loss;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -114,12 +115,12 @@ final class LeadUp {
         var causes = new ArrayList<List<Step>>();
         var latest = new HashMap<NodeId, Step>();
         var writers = new HashMap<NodeId, Map<String, Step>>();
-        var cuts = new HashMap<String, Step>();
+        var cuts = new HashMap<Sides, Step>();
         for (Effects one : steps) {
             Step step = one.step;
             Map<String, Step> fields = writers.computeIfAbsent(step.node(), _ -> new HashMap<>());
             if (step.node() != null) previous[step.index] = latest.put(step.node(), step);
-            if (step.kind() == Kind.CUT) cuts.put(step.event.payload(), step);
+            if (step.kind() == Kind.CUT) cuts.put(Sides.of(step.event), step);
             // A trace does not say which fields a step has read, so for the decisive ones, all of them count.
             causes.add(step.kind() == Kind.DROP ? cutsBehind(step, cuts) : distance[step.index] == 0 ? List.copyOf(fields.values())
                     : List.of());
@@ -138,10 +139,10 @@ final class LeadUp {
         }
     }
 
-    private static List<Step> cutsBehind(Step loss, Map<String, Step> cuts) {
+    private static List<Step> cutsBehind(Step loss, Map<Sides, Step> cuts) {
         Flight lost = loss.message;
         if (lost == null || lost.loss != Loss.PARTITION) return List.of();
-        return loss.partitions.stream().filter(cut -> Walls.separates(List.of(cut), lost.from(), lost.to())).map(cuts::get).toList();
+        return loss.partitions.stream().filter(cut -> cut.separates(lost.from(), lost.to())).map(cuts::get).toList();
     }
 
     private void fill(double horizon, boolean onlyFaults) {

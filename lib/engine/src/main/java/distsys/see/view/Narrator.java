@@ -6,6 +6,7 @@ import distsys.see.text.Words;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.MessageText;
+import distsys.trace.Sides;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -117,8 +118,8 @@ final class Narrator {
     private String inNetwork(Step step) {
         Event e = step.event;
         return switch (e.kind()) {
-            case CUT -> "A partition " + effectOf(e.payload());
-            case HEAL -> "The partition healed";
+            case CUT -> "A partition " + effectOf(Sides.of(e));
+            case HEAL -> step.heals() ? "The partition healed" : "One partition ended, but another still " + effectOf(Sides.of(e));
             case DROP -> quoted(run.label(e.payload())) + " from " + e.from() + " to " + e.to() + " was lost" + reason(step.message);
             default -> fault(e);
         };
@@ -151,13 +152,13 @@ final class Narrator {
         return some(indices.stream().map(index -> run.trace.nodes().get(Integer.parseInt(index)).name()).toList());
     }
 
-    static String effectOf(String partition) {
-        return (partition.contains("/>") ? "blocked messages from " : "separated ") + sides(partition);
+    static String effectOf(Sides partition) {
+        return (partition.isOneWay() ? "blocked messages from " : "separated ") + sides(partition);
     }
 
     /** {@code A and B from C}, or {@code A to B} if the partition works one way. */
-    static String sides(String partition) {
-        return String.join(partition.contains("/>") ? " to " : " from ", Walls.sides(partition).stream().map(Narrator::some).toList());
+    static String sides(Sides partition) {
+        return String.join(partition.isOneWay() ? " to " : " from ", partition.groups().stream().map(Narrator::some).toList());
     }
 
     /** The end of a sentence about a lost message. */

@@ -8,12 +8,15 @@ import distsys.see.text.Value;
 import distsys.see.text.Words;
 import distsys.see.view.Face.Status;
 import distsys.trace.Event;
+import distsys.trace.FaultInterval;
 import distsys.trace.Kind;
+import distsys.trace.Sides;
 import distsys.trace.Trace;
 import distsys.trace.TraceDetails;
 import distsys.trace.TraceDetails.Loss;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -61,6 +64,9 @@ final class Playback {
     /** By the number of a send, the first of its copies that was delivered. */
     private final Map<Long, Flight> delivered = new HashMap<>();
     private final MessageName.Counter counter = new MessageName.Counter();
+    /** The partitions that are in force, and those that have yet to begin. */
+    private final List<FaultInterval> cuts = new ArrayList<>();
+    private final Iterator<FaultInterval> comingCuts;
     private final Step violation;
     private List<Stage> stages;
 
@@ -71,6 +77,7 @@ final class Playback {
         shown = trace.events().subList(begin, end);
         isWhole = begin == 0 && end == trace.events().size();
         details = TraceDetails.of(trace);
+        comingCuts = trace.faults().stream().filter(fault -> fault.kind() == Kind.CUT).iterator();
         members = new Members(trace, details, description.places(), extras);
         plans = CardPlan.of(trace, members, description.cards());
         for (NodeId node : members.all) faces.put(node, Face.ABSENT);
@@ -123,12 +130,10 @@ final class Playback {
         }
     }
 
-    private static void partition(Event e, Step step) {
-        var now = new ArrayList<>(step.partitions);
-        if (e.kind() == Kind.CUT) now.add(e.payload());
-        else if (e.payload().isBlank()) now.clear();
-        else now.remove(e.payload());
-        step.partitions = now;
+    private void partition(Event e, Step step) {
+        cuts.removeIf(cut -> e.equals(cut.end()));
+        if (e.kind() == Kind.CUT) cuts.add(comingCuts.next());
+        step.partitions = cuts.stream().map(cut -> Sides.of(cut.begin())).toList();
     }
 
     private void show(Event e, Step step) {

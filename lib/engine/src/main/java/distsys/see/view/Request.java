@@ -2,6 +2,7 @@ package distsys.see.view;
 
 import distsys.model.NodeId;
 import distsys.trace.Kind;
+import distsys.trace.Sides;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -85,21 +86,21 @@ final class Request {
     private void noteEarlierPartitions() {
         Step first = numbers.getFirst().step;
         List<String> earlier = run.steps.get(Math.max(0, first.index - 1)).partitions.stream().filter(first.partitions::contains)
-                .map(cut -> (cut.contains("/>") ? "blocks messages from " : "separates ") + Narrator.sides(cut)).distinct().toList();
+                .map(cut -> (cut.isOneWay() ? "blocks messages from " : "separates ") + Narrator.sides(cut)).distinct().toList();
         if (!earlier.isEmpty()) omissions.addFirst("A partition already " + String.join("; another ", earlier) + ".");
     }
 
     /** The partitions that are in force when the diagram begins, and those at its end that no delivered message crosses. */
-    Set<String> partitions() {
+    Set<Sides> partitions() {
         var all = new LinkedHashSet<>(last.partitions);
-        all.removeIf(cut -> numberOf.keySet().stream().anyMatch(f -> f.loss == null && Walls.separates(List.of(cut), f.from(), f.to())));
+        all.removeIf(cut -> numberOf.keySet().stream().anyMatch(f -> f.loss == null && cut.separates(f.from(), f.to())));
         if (!numbers.isEmpty()) all.addAll(numbers.getFirst().step.partitions);
         return all;
     }
 
     /** The words on a partition: {@code partition from step 3}. */
-    String wallName(String partition) {
-        var name = new StringBuilder(partition.contains("/>") ? "one-way partition" : "partition");
+    String wallName(Sides partition) {
+        var name = new StringBuilder(partition.isOneWay() ? "one-way partition" : "partition");
         for (Number number : numbers) {
             if (!number.isFault()) continue;
             boolean was = run.steps.get(number.step.index - 1).partitions.contains(partition);

@@ -3,6 +3,7 @@ package distsys.see.view;
 import distsys.model.NodeId;
 import distsys.trace.Event;
 import distsys.trace.Kind;
+import distsys.trace.Sides;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,7 +25,7 @@ final class Step {
     /** The field that holds the word on the card, if that word is data and not a state; otherwise empty. */
     String holder = "";
     /** The payloads of the partitions that are in force after it. */
-    List<String> partitions = List.of();
+    List<Sides> partitions = List.of();
     /** What the node wrote with {@code log}, or an empty string. */
     String quote = "";
     Description.Mark mark;
@@ -40,6 +41,11 @@ final class Step {
         this.index = index;
         this.event = event;
         this.time = time;
+    }
+
+    /** False if it ends a partition while an equal one lasts. */
+    boolean heals() {
+        return kind() == Kind.HEAL && !partitions.contains(Sides.of(event));
     }
 
     Kind kind() {

@@ -4,6 +4,7 @@ import distsys.see.text.Words;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Plural;
+import distsys.trace.Sides;
 import distsys.trace.Times;
 import distsys.trace.TraceDetails;
 import java.util.ArrayList;
@@ -102,7 +103,7 @@ final class StepText {
                 .filter(one -> one == cut || isFirst && !story.contains(one)).toList();
         var sentences = new ArrayList<String>();
         Narrator.grouped(cuts, this::recovery).forEach((healing, together) -> {
-            List<String> effects = together.stream().map(one -> Narrator.effectOf(one.event.payload())).distinct().toList();
+            List<String> effects = together.stream().map(one -> Narrator.effectOf(Sides.of(one.event))).distinct().toList();
             if (effects.size() > MOST_CUTS) effects = List.of(effects.getFirst(), "made " + (effects.size() - 1) + " more cuts");
             sentences.add((sentences.isEmpty() ? "A partition " : "Another ") + Narrator.list(effects) + "." + healing);
         });
@@ -120,7 +121,8 @@ final class StepText {
         String verb = kind == Kind.HEAL ? "healed" : kind == Kind.RESTART ? "restarted" : "resumed";
         return run.steps.subList(Math.min(fault.index, end), end).stream()
                 .filter(one -> one.kind() == kind && Objects.equals(one.node(), fault.node()))
-                .filter(one -> !one.partitions.contains(fault.event.payload())).findFirst().filter(one -> !story.contains(one))
+                .filter(one -> kind != Kind.HEAL || !one.partitions.contains(Sides.of(fault.event)))
+                .findFirst().filter(one -> !story.contains(one))
                 .map(one -> " It " + verb + " at " + time(one.time) + ".").orElse("");
     }
 

@@ -5,8 +5,8 @@ import distsys.see.canvas.Canvas;
 import distsys.see.canvas.Labels.Box;
 import distsys.see.canvas.Route;
 import distsys.see.cast.Cast;
+import distsys.trace.Sides;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -16,42 +16,27 @@ final class Walls {
 
     private Walls() {}
 
-    /** The names on each side, from the payload of a cut: {@code A B / C}, or {@code A /> B} if it works one way. */
-    static List<List<String>> sides(String partition) {
-        return Arrays.stream(partition.strip().split("\\s*(/>|/|\\|)\\s*")).map(side -> List.of(side.split("\\s+"))).toList();
-    }
-
     /** Whether one of these partitions stops a message. */
-    static boolean separates(List<String> partitions, NodeId from, NodeId to) {
-        return partitions.stream().anyMatch(partition -> {
-            List<List<String>> sides = sides(partition);
-            int sender = side(sides, from), receiver = side(sides, to);
-            return sender >= 0 && receiver >= 0 && (partition.contains("/>") ? sender < receiver : sender != receiver);
-        });
-    }
-
-    private static int side(List<List<String>> sides, NodeId node) {
-        for (int i = 0; i < sides.size(); i++) if (sides.get(i).contains(node.name())) return i;
-        return -1;
+    static boolean separates(List<Sides> partitions, NodeId from, NodeId to) {
+        return partitions.stream().anyMatch(partition -> partition.separates(from, to));
     }
 
     /** The straight parts of one partition, in time cubic in the number of nodes. Nodes that are on neither side do not count. */
-    static List<Route> edges(Stage stage, String partition) {
-        List<List<String>> sides = sides(partition);
-        return edges(stage, sides, stage.seats().values().stream().filter(seat -> side(sides, seat.node()) >= 0).toList());
+    static List<Route> edges(Stage stage, Sides sides) {
+        return edges(stage, sides, stage.seats().values().stream().filter(seat -> sides.sideOf(seat.node()) >= 0).toList());
     }
 
     /** The same, but where possible the tear stops short of nodes that are on neither side, whose arrows it does not block. */
-    static List<Route> shortEdges(Stage stage, String partition) {
-        List<Route> edges = edges(stage, sides(partition), List.copyOf(stage.seats().values()));
+    static List<Route> shortEdges(Stage stage, Sides partition) {
+        List<Route> edges = edges(stage, partition, List.copyOf(stage.seats().values()));
         return edges.isEmpty() ? edges(stage, partition) : edges;
     }
 
-    private static List<Route> edges(Stage stage, List<List<String>> sides, List<Stage.Seat> seats) {
+    private static List<Route> edges(Stage stage, Sides sides, List<Stage.Seat> seats) {
         var edges = new ArrayList<Route>();
         for (Stage.Seat a : seats) {
-            int own = side(sides, a.node());
-            for (Stage.Seat b : seats) if (own >= 0 && own < side(sides, b.node())) edge(stage, seats, a, b).ifPresent(edges::add);
+            int own = sides.sideOf(a.node());
+            for (Stage.Seat b : seats) if (own >= 0 && own < sides.sideOf(b.node())) edge(stage, seats, a, b).ifPresent(edges::add);
         }
         return edges;
     }
@@ -88,8 +73,8 @@ final class Walls {
     }
 
     /** The place at which a message on this way meets a wall. */
-    static double meeting(Stage stage, List<String> partitions, Flight flight, Curve way) {
-        List<String> named = partitions.stream().flatMap(partition -> sides(partition).stream()).flatMap(List::stream).toList();
+    static double meeting(Stage stage, List<Sides> partitions, Flight flight, Curve way) {
+        List<String> named = partitions.stream().flatMap(partition -> partition.groups().stream()).flatMap(List::stream).toList();
         List<Stage.Seat> seats = stage.seats().values().stream().filter(seat -> named.contains(seat.node().name())).toList();
         double place = way.first(pixel -> seats.stream().min(Comparator.comparingDouble(seat -> distance(seat, pixel)))
                 .filter(nearest -> separates(partitions, flight.from(), nearest.node())).isPresent());

@@ -186,20 +186,25 @@ function Story(t, lost, lines) {
     return all;
   }
 
-  // What goes wrong, from when to when.
+  // What goes wrong, from when to when. Mirrors FaultPairing.java: an end belongs to the earliest equal fault that is still open.
   const troubles = [], open = new Map();
-  const begin = (key, o) => { open.set(key, o); troubles.push(o); };
-  const finish = (key, i) => { if (open.has(key)) { open.get(key).until = i; open.delete(key); } };
+  const begin = (key, o) => {
+    if (!open.has(key)) open.set(key, []);
+    open.get(key).push(o);
+    troubles.push(o);
+  };
+  const finish = (key, i, most = 1) => { for (const o of open.get(key)?.splice(0, most) ?? []) o.until = i; };
   for (let i = 0; i < count; i++) {
     const n = t.node[i], what = t.what[i];
     switch (t.kind[i]) {
-      case "crash": finish("pause" + n, i); begin("crash" + n, {kind: "crash", node: n, from: i, until: count}); break;
+      case "crash": finish("pause" + n, i, Infinity); begin("crash" + n, {kind: "crash", node: n, from: i, until: count}); break;
       case "restart": finish("crash" + n, i); break;
       case "pause": begin("pause" + n, {kind: "pause", node: n, from: i, until: count}); break;
       case "resume": finish("pause" + n, i); break;
-      case "cut": begin("cut" + what + i, {kind: "cut", node: -1, what, from: i, until: count}); break;
+      case "cut": begin("cut" + what, {kind: "cut", node: -1, what, from: i, until: count}); break;
       case "heal":
-        for (const [key, o] of [...open]) if (o.kind === "cut" && (!what.trim() || o.what === what)) finish(key, i);
+        if (what.trim()) finish("cut" + what, i);
+        else for (const key of open.keys()) if (key.startsWith("cut")) finish(key, i, Infinity);
         break;
       case "fault": begin("fault" + n + what, {kind: "fault", node: n, what: faultInFull(what), from: i,
         until: what.startsWith("ClockJump(") || what.startsWith("BitRot(") ? i : count}); break;

@@ -6,10 +6,10 @@ import distsys.run.Script;
 import distsys.run.explore.Asker;
 import distsys.run.explore.Refused;
 import distsys.run.explore.moves.Model;
+import distsys.trace.Sides;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -92,7 +92,11 @@ public final class Cuts {
     }
 
     private String names(List<Integer> nodes) {
-        return nodes.stream().map(i -> ids.get(i).toString()).collect(Collectors.joining(" "));
+        return String.join(" ", listed(nodes));
+    }
+
+    private List<String> listed(List<Integer> nodes) {
+        return nodes.stream().map(i -> ids.get(i).name()).toList();
     }
 
     /** How many there are. */
@@ -138,6 +142,6 @@ public final class Cuts {
     /** As traces name the two sides: {@code A B / C}. */
     public String sides(int cut) {
         Cut c = all.get(cut);
-        return names(c.from) + (c.oneWay ? " /> " : " / ") + names(c.to);
+        return Sides.of(listed(c.from), listed(c.to), c.oneWay).text();
     }
 }

@@ -1,0 +1,85 @@
+package distsys.trace;
+
+import static distsys.Lab.cluster;
+import static distsys.Lab.ms;
+import static distsys.Lab.seconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import distsys.Cluster;
+import distsys.Depth;
+import distsys.model.Node;
+import distsys.model.NodeId;
+import distsys.run.Fault;
+import distsys.see.text.Cut;
+import distsys.see.text.Down;
+import distsys.trace.TraceDetails.Loss;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("A fault is drawn for as long as it lasted")
+class FaultIntervalsTest {
+
+    static final class Beating extends Node<String> {
+        @Override protected void start() {
+            after(ms(20), "beat");
+        }
+
+        @Override protected void receive(NodeId from, String word) {
+            if (!word.equals("beat")) return;
+            broadcast("alive");
+            after(ms(20), "beat");
+        }
+    }
+
+    private static final Cluster<Beating> THREE = cluster(3, Beating::new).until(seconds(1));
+
+    private static List<Long> millis(long... nanos) {
+        return Arrays.stream(nanos).mapToObj(time -> time / 1_000_000).toList();
+    }
+
+    @Test void equalPartitionsThatOverlapHealWithTheLast() {
+        Trace trace = THREE.partition(ms(100), ms(300), 0).partition(ms(200), ms(600), 0)
+                .partition(ms(700), ms(800), 0).run().trace();
+        assertEquals(List.of(List.of(100L, 300L), List.of(200L, 600L),
+                        List.of(700L, 800L)),
+                trace.faults().stream().map(f -> millis(f.begin().time(), f.endOr(-1))).toList());
+        assertEquals(List.of(List.of(100L, 600L), List.of(700L, 800L)), Cut.of(trace).stream()
+                .map(cut -> millis(cut.cut().time(), cut.heal().time())).toList());
+    }
+
+    @Test void pausesThatOverlapEndWithTheLast() {
+        Trace trace = THREE.fault(new Fault.Pause(ms(100), ms(300), 0),
+                new Fault.Pause(ms(200), ms(600), 0)).run().trace();
+        assertEquals(List.of(List.of(100L, 200L), List.of(200L, 600L)),
+                Down.of(trace, NodeId.of(0)).stream().map(d -> millis(d.from(), d.to())).toList());
+    }
+
+    @Test void aCrashOutlastsTheEndOfAnEarlierPause() {
+        Trace trace = THREE.fault(new Fault.Pause(ms(100), ms(300), 0)).crash(0, ms(200), ms(500))
+                .run().trace();
+        assertEquals(List.of(new Down(100_000_000, 200_000_000, true),
+                new Down(200_000_000, 500_000_000, false)), Down.of(trace, NodeId.of(0)));
+    }
+
+    @Test void everyMessageLostToAPartitionLiesInsideADrawnOne() {
+        int losses = 0;
+        for (int seed = 0; seed < Depth.of(100, 3_000); seed++) {
+            Trace trace = THREE.randomFaults(seconds(1)).seed(seed).run().trace();
+            List<Cut> cuts = Cut.of(trace);
+            TraceDetails details = TraceDetails.of(trace);
+            for (Event drop : trace.ofKind(Kind.DROP)) {
+                if (!details.reason(drop).equals(Optional.of(Loss.PARTITION))) continue;
+                losses++;
+                long sent = trace.event(drop.cause()).time();
+                assertTrue(cuts.stream().anyMatch(cut -> (cut.during(sent)
+                        || cut.during(drop.time()))
+                        && cut.sides().separates(drop.from(), drop.to())), seed + ": " + drop);
+            }
+        }
+        assertTrue(losses > 100, "too few losses to tell: " + losses);
+    }
+}
