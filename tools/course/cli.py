@@ -16,7 +16,7 @@ from .base.failure import INTERRUPTED, NO, OUR_FAULT, WRONG_USE, YES, Failure
 from .base.paths import COMMAND, DESK, INSTALLED, LOGS, OURS, ROOT, SHARED, shown
 from .base.process import JAVA_OPTION_VARIABLES
 from .base.say import clear, progress, result
-from .base.verbs import AUTHORS, CONTRIBUTORS, VERBS
+from .base.verbs import AUDIENCES, AUTHORS, CONTRIBUTORS, VERBS
 from .content import syllabus
 from .install import environment, first_start, jdk, temurin
 
@@ -28,7 +28,9 @@ INSIDE = "COURSE_INSIDE"
 
 def help_text() -> str:
     lines = ["Distributed Systems, Live", "", f"  {COMMAND + ' lab':<20}is all you need to begin", ""]
-    lines += [f"  {verb:<12} {what}" for verb, (_, what, _) in VERBS.items()]
+    for audience, verbs in AUDIENCES.items():
+        if rows := [f"  {verb:<12} {VERBS[verb][1]}" for verb in verbs if verb in VERBS]:
+            lines += [f"{audience}:", *rows, ""]
     lines += ["  help         this text", "  --version    the course's version", "", f"{COMMAND} VERB --help lists a verb's options.",
               *[f"The pages named above are in {ROOT / 'docs'}."] * INSTALLED,
               "Exit codes: 0 yes, 1 no, 2 cannot tell, 64 wrong use, 70 our fault, 130 stopped by Ctrl-C."]

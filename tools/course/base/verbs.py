@@ -81,7 +81,17 @@ VERBS = {
     "jshell": ("workbench.jshell", "a plain JShell with the course's library", True),
 }
 # They test our course and its library, and need what the installed package leaves out.
-CONTRIBUTORS = {"test", "lint", "bench", "gallery"}
+CONTRIBUTORS = ("test", "lint", "bench", "gallery")
+# As the help lists them. `grade` checks one answer or a whole class, so it is there twice.
+AUDIENCES = {
+    "To take the course": ("lab", "progress", "review", "answer", "grade", "import"),
+    "To test and run your own nodes": ("maelstrom", "check", "node", "serve", "jshell", "run"),
+    "To teach a class": ("grade", "similar", "sheet", "exam", "interview", "handout", "gradescope",
+                         "nbgrader"),
+    "To write lessons": ("new-course", "new-lesson", "new-exercise", "build", "site"),
+    "To work on the course itself": CONTRIBUTORS,
+    "To look after the installation": ("setup", "register", "doctor", "uninstall"),
+}
 # They write into a course's folder, and the installed one is replaced at each update.
 AUTHORS = {"build", "site", "handout", "nbgrader", "new-lesson", "new-exercise"}
 if INSTALLED or not OURS:
