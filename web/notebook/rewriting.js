@@ -9,7 +9,7 @@ const GRADED = /^grade\("([\w-]+)",\s*(\w+)\.class\)$/, OWN_RUN = /^(questions|a
 const DECLARED = /^(?:\w+ )*(?:class|record|interface|enum) (\w+)|^(?:\w[\w.<>[\],?]* )+(\w+)(\(| =)/gm;
 const NO_CODE = /"(?:\\.|[^"\\\n])*"|\/\/[^\n]*|\/\*[\s\S]*?\*\//g;
 const link = name => '*This lesson has been rewritten. Your answers to its exercises have moved here; all your other edits and notes are '
-  + `in [your copy of the earlier edition](${name}), which still runs.*`;
+  + `in [your copy of the earlier edition](${name}).*`;
 
 const tags = cell => Array.isArray(cell?.metadata?.tags) ? cell.metadata.tags.map(String) : [];
 const edition = cells => +(tags(cells[0]).map(tag => /^edition:(\d+)$/.exec(tag)?.[1]).find(Boolean) ?? UNTAGGED);

@@ -149,11 +149,6 @@ test('collapsed cells have no rows until the switch, a link or an outdated resul
   await expect(shown).toHaveCount(2);
 });
 
-test('a link to a section of the README, which was the front page, still leads there', async ({ page }) => {
-  await page.goto('index.html#a-semester', { waitUntil: 'commit' });
-  await expect(page.locator('#a-semester + a')).toBeInViewport();
-});
-
 test.describe('without scripts', () => {
   test.use({ javaScriptEnabled: false });
 

@@ -18,7 +18,7 @@ OWN_RUN = re.compile(r'(questions|answers)\("([\w-]+)"')
 DECLARED = re.compile(r"^(?:\w+ )*(?:class|record|interface|enum) (\w+)|^(?:\w[\w.<>\[\],?]* )+(\w+)(\(| =)", re.M)
 NO_CODE = re.compile(r'"(?:\\.|[^"\\\n])*"|//[^\n]*|/\*[\s\S]*?\*/')
 LINK = ("*This lesson has been rewritten. Your answers to its exercises have moved here; all your other edits and notes are in "
-        "[your copy of the earlier edition]({}), which still runs.*")
+        "[your copy of the earlier edition]({}).*")
 
 
 def edition(cells: Sequence[Cell]) -> int:

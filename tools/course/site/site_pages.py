@@ -40,7 +40,7 @@ SHARED = ("docs", "examples", "lib")  # what an instructor's course takes from o
 GLOSSARY = Path("docs/glossary.md")  # the build writes one for every course
 SHORTEST_SUMMARY, LONGEST_SUMMARY = 60, 200  # characters
 LINK = re.compile(r'<a href="(?P<address>[^"]*)"[^>]*>(?P<words>.*?)</a>', re.S)
-ANCHOR = re.compile(r'<\w+ id="([^"]+)"')  # a heading, or what stands in for one that has moved
+ANCHOR = re.compile(r'<\w+ id="([^"]+)"')
 IMAGE = re.compile(r'<(?P<tag>img|video|audio|source) src="(?P<address>(?!data:)[^"]*)"')
 LAZY_IMAGE = re.compile(r'(?P<before><img loading="lazy" [^>]*src=")data:image/svg\+xml;base64,(?P<data>[^"]*)')
 WORDS = re.compile(r"<th>word</th>\s*<th>meaning</th>\s*</tr>.*?</table>", re.S)
@@ -159,7 +159,6 @@ class Site:
         """Those that no file of the course stands behind. `front` is what site_front.py has computed; None for a plain front page."""
         readme = Path("README.md")
         cluster = front and {"raft": relative_address(readme, Path("notebooks", front["lesson"])), "view": front["html"],
-                             "moved": ANCHOR.findall(self.body(readme, Prose())),
                              "data": {name: front[name] for name in ("lesson", "cells", "hello", "crashes", "recordings")}}
         page = Page(Path("index.html"))
         wanted = {unit.picture or unit.stops[-1] for route in self.routes if not route.implicit for unit in route.units}

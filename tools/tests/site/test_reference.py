@@ -1,4 +1,4 @@
-"""The site publishes the reference that the manual points to, and keeps its old addresses."""
+"""The site publishes the reference that the manual points to."""
 
 import re
 import tempfile
@@ -21,28 +21,10 @@ def text(file):
     return (ROOT / file).read_text(encoding="utf-8")
 
 
-def released():
-    entries = re.split(r"\n(?! )", text("tools/tests/site/released-addresses.txt").strip())[1:]
-    return {file: anchors for file, *anchors in map(str.split, entries)}
-
-
 class Manual(unittest.TestCase):
     def test_it_is_short_enough_to_be_read_to_the_end(self):
         pages = (page for page in MANUAL if page.name != "glossary.md")
         self.assertLessEqual(sum(len(text(page).split()) for page in pages), MOST_WORDS)
-
-    def test_it_keeps_every_released_anchor(self):
-        for file, anchors in released().items():
-            if anchors:
-                with self.subTest(file):
-                    kept = ANCHOR.findall(Prose().html(text(file)))
-                    self.assertEqual(set(anchors) - set(kept), set())
-
-    def test_every_released_source_file_is_still_linked_and_so_has_a_page(self):
-        texts = [*MANUAL, *ROOT.glob("notebooks/*/*.ipynb")]
-        links = (link for file in texts for link in re.findall(r"\.\./([\w/.-]+)\)", text(file)))
-        linked = {link.lstrip("./") for link in links}
-        self.assertEqual({file for file in released() if not file.endswith(".md")} - linked, set())
 
     def test_its_links_to_sections_and_to_javadoc_lead_somewhere(self):
         anchors = {page.name: ANCHOR.findall(Prose().html(text(page))) for page in MANUAL}
