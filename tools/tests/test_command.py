@@ -92,5 +92,5 @@ class Help(unittest.TestCase):
     def test_it_names_every_verb_on_stdout(self) -> None:
         code, out, err = course("help")
         self.assertEqual((code, err), (0, ""))
-        for verb in ("setup", "lab", "run", "build", "test", "check", "bench", "maelstrom", "node", "new-lesson", "doctor", "jshell"):
+        for verb in cli.VERBS:
             self.assertIn(f"  {verb} ", out)

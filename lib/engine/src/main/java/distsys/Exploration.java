@@ -460,17 +460,6 @@ public final class Exploration<N extends Node<?>> implements Shown {
         throw new IllegalArgumentException("nothing was claimed as \"" + claim + "\"; there is " + program.claims().stream().map(Claim::name).toList());
     }
 
-    /**
-     * The same as {@link #hasError}.
-     *
-     * @deprecated unlike {@link Run#failed}, it is false when a claim is violated: use {@link #hasViolation} or {@link #hasError}, and in a
-     *     test {@link #orThrow}
-     */
-    @Deprecated
-    public boolean failed() {
-        return hasError();
-    }
-
     /** Whether a handler or a claim's condition threw an exception or broke a rule, which ends the exploration: see {@link #failure}. */
     public boolean hasError() {
         return explored().failure() != null;

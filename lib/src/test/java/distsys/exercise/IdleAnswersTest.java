@@ -83,7 +83,7 @@ class IdleAnswersTest {
     @Test void aRunThatViolatesSafetyIsShownInstead() throws ClassNotFoundException {
         Report idle = graded("15-lock", "NoLock");
         var unsafe = new Finding("unsafe", "", Property.Kind.SAFETY, 1, Verdict.FAIL, 1, 1, "", "", "", "", 1,
-                Lab.cluster(1, Silent::new).run().trace(), List.of(), Map.of(), 0, "", null, "");
+                Lab.cluster(1, Silent::new).run().trace(), List.of(), Map.of(), 0, "", null, "", false, 0);
         var both = new Report(idle.exercise(), "", idle.scope(), List.of(idle.failure(), unsafe), "", "", "", List.of(), 0, 0);
         assertEquals("unsafe", both.failure().key());
     }

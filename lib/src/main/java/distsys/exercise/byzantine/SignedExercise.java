@@ -5,7 +5,6 @@ import static distsys.judge.grade.Violation.broken;
 import distsys.algo.byzantine.Council.Outcome;
 import distsys.algo.byzantine.Seal;
 import distsys.algo.byzantine.SignedCouncil;
-import distsys.algo.byzantine.SignedMessages;
 import distsys.algo.byzantine.Signer;
 import distsys.judge.grade.Asks;
 import distsys.judge.grade.Asks.Runs;
@@ -28,9 +27,7 @@ import org.junit.jupiter.api.Order;
 @Asks(id = "17-signed", title = "17 · signed orders", type = Signer.class, constructor = Seal.class, answer = "MySigner",
         explanation = "In the last round an order has one signature more than there are traitors. So one of them is that of a loyal "
                 + "general, who has shown the order to all the others.",
-        solvedBy = SignedMessages.class,
         visible = @Runs(seeds = 150, length = 1, nodes = {3, 4, 5}), submission = @Runs(seeds = 1_500, length = 1, nodes = {3, 4, 5, 6}))
-@SuppressWarnings("deprecation")                    // SignedMessages is named only to refuse it
 @Stage(id = "forgeries", title = "Forgeries", in = SignedStages.class, checks = "forgeries", seeds = 1,
         task = "The commander is loyal. In `heard`, ignore forged orders and record the others in `seen`. In "
                 + "`attacks`, obey the order that you have seen.",

@@ -2,7 +2,6 @@ package distsys.exercise.latency;
 
 import static distsys.judge.grade.Violation.broken;
 
-import distsys.algo.latency.Buckets;
 import distsys.algo.latency.Timings;
 import distsys.judge.grade.Asks;
 import distsys.judge.grade.Asks.Runs;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.Order;
 @Asks(id = "11-percentiles", title = "11 · percentiles that can be added up", type = Timings.class, answer = "MyTimings",
         explanation = "Counts can be added, percentiles cannot. If each bucket is a few percent wider than the last one, a few hundred of "
                 + "them reach from a tenth of a millisecond to minutes.",
-        solvedBy = Buckets.class,
         visible = @Runs(seeds = 60, length = 10, nodes = 1), submission = @Runs(seeds = 450, length = 30, nodes = 1))
 @Stage(id = "one-server", title = "One server", checks = {"fewAnswered", "exact"}, in = SmallSamples.class,
         task = "Write `answered` and `percentile`. Count times from 0.1 to 100,000 ms in buckets. Round a percentile's rank up, and "
@@ -59,7 +57,6 @@ import org.junit.jupiter.api.Order;
             @Rule(value = "They include the requests that were given up", mutant = "KeepsToItself"),
             @Rule(value = "There are at most 500 buckets", mutant = "TooFine"),
             @Rule(value = "There may be billions of requests", mutant = "IntRank")})
-@SuppressWarnings("deprecation")                    // Buckets is named only to refuse it
 public final class TimingsExercise implements Exercise {
 
     private static final double[] ASKED = {2.5, 10, 50, 90, 99, 99.9, 100};

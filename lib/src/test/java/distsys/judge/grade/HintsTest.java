@@ -27,13 +27,13 @@ class HintsTest {
             .findFirst().orElseThrow();
     private static final String RECORDED = STRICT.outcomes().get(BROWSE);
 
-    private static Finding failed(String key, String headline, String detail, String got, String outcomes) {
-        return new Finding(key, "Sentence of " + key, Property.Kind.SAFETY, 1, Verdict.FAIL, 4, 2, headline, detail, "", got, 1, null,
-                List.of(), Map.of(), 0, "", null, outcomes);
+    private static Finding failed(String key, String headline, String detail, boolean isBlocked, String outcomes) {
+        return new Finding(key, "Sentence of " + key, Property.Kind.SAFETY, 1, Verdict.FAIL, 4, 2, headline, detail, "", "", 1, null,
+                List.of(), Map.of(), 0, "", null, outcomes, isBlocked, 0);
     }
 
     private static Finding failed(String key, String headline, String outcomes) {
-        return failed(key, headline, "", "", outcomes);
+        return failed(key, headline, "", false, outcomes);
     }
 
     private static List<String> ofFirst(Finding... findings) {
@@ -64,7 +64,7 @@ class HintsTest {
 
     @Test @DisplayName("a property that another mistake blocked points to that one")
     void blocked() {
-        List<String> hints = ofFirst(failed("noOldRead", REFUSED, "", Finding.BLOCKED, "aBC"), failed(BROWSE, REFUSED, "aBC"));
+        List<String> hints = ofFirst(failed("noOldRead", REFUSED, "", true, "aBC"), failed(BROWSE, REFUSED, "aBC"));
         assertTrue(hints.getFirst().contains("Sentence of " + BROWSE), hints::toString);
         assertEquals(GENERAL, hints.subList(1, hints.size()));
     }
@@ -78,7 +78,7 @@ class HintsTest {
 
     @Test @DisplayName("an unwritten method gets hints that name it, whichever check reached it")
     void unwrittenInAStage() {
-        Finding finding = failed("announces", Finding.NO_ANSWER, "n2 at 217 ms, in adoptTerm(): this part is not written yet.", "", "");
+        Finding finding = failed("announces", Finding.NO_ANSWER, "n2 at 217 ms, in adoptTerm(): this part is not written yet.", false, "");
         List<String> hints = Hints.of(Exercises.named("46-raft-election"), List.of(finding), Map.of(), finding);
         assertTrue(hints.getLast().contains("`adoptTerm`"), hints::toString);
     }
@@ -109,7 +109,7 @@ class HintsTest {
     void thrown() {
         Map.of(new NullPointerException(), "is null", new StackOverflowError(), "base case", new OutOfMemoryError(), "each loop",
                 new IndexOutOfBoundsException(), "size() - 1", new IllegalStateException(), "println").forEach((thrown, words) -> {
-                    List<String> hints = ofFirst(failed(BROWSE, Finding.CODE_FAILED, LearnersFault.of("f()", thrown).getMessage(), "", ""));
+                    List<String> hints = ofFirst(failed(BROWSE, Finding.CODE_FAILED, LearnersFault.of("f()", thrown).getMessage(), false, ""));
                     assertTrue(hints.toString().contains(words), () -> thrown + ": " + hints);
                 });
     }

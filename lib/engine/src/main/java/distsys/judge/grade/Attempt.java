@@ -1,7 +1,5 @@
 package distsys.judge.grade;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -23,24 +21,9 @@ record Attempt(Answer answer, int stage, int stagesPassed, List<Row> rows, Row s
     static final String NO_SOLUTION = "No worked solution is available here.";
     static final String NO_HINTS = "There are no hints for a class that is marked @FromThePaper.";
 
-    /** A report's components are released API, so it finds its attempt here. An older report is displayed without stages and help. */
-    private static final Deque<Attempt> RECENT = new ArrayDeque<>();
-    private static final int MOST_RECENT = 16;
-
-    /** Null if the report was not made for a learner, or is old. */
-    static Attempt behind(Report report) {
-        synchronized (RECENT) {
-            return RECENT.stream().filter(attempt -> attempt.report == report).findFirst().orElse(null);
-        }
-    }
-
-    /** Its report, which from now on displays this attempt. */
+    /** Its report, which displays this attempt. */
     Report published() {
-        synchronized (RECENT) {
-            RECENT.addFirst(this);
-            if (RECENT.size() > MOST_RECENT) RECENT.removeLast();
-        }
-        return report;
+        return report.of(this);
     }
 
     /** This stage's result, beside the result of the whole check. */

@@ -17,7 +17,7 @@ import java.util.Map;
  * @param headline the name of the breach
  * @param detail   who, when, what; for a property that has passed, a note or nothing
  * @param expected what was asked for
- * @param got      what came; "another mistake" if a violation of another property kept this one from being judged
+ * @param got      what came
  * @param seed     of the run that is told
  * @param trace    that run; null if there is none
  * @param marked   numbers of the events the detail speaks of
@@ -26,20 +26,18 @@ import java.util.Map;
  * @param printed  what the learner's code printed on the run that is told, or its beginning
  * @param told     makes that run again; null if no run is told
  * @param outcomes what came of each run, as {@link Outcomes} writes it
+ * @param isBlocked whether a violation of another property kept this one from being judged
+ * @param partialCredit the points that it earns even if it fails
  */
 public record Finding(String key, String sentence, Property.Kind kind, int points, Verdict verdict, int runs, int failed, String headline,
                       String detail, String expected, String got, long seed, Trace trace, List<Long> marked,
                       Map<String, Integer> coverage, long digest, String printed, Told told,
-                      String outcomes) {
+                      String outcomes, boolean isBlocked, int partialCredit) {
 
     /** The headlines for an answer that does nothing yet, and for one that throws, never ends or does what no node may do. */
     static final String NO_ANSWER = "No answer:", CODE_FAILED = "Your code failed:";
     /** How the detail begins if no run put the property to the test. */
     static final String IDLE = "Nothing happened that could be judged:";
-    /** A value of {@code got}. It is no component of its own, because the components are released API. */
-    static final String BLOCKED = "another mistake";
-    /** For the same reason, the key in {@code coverage} of the points that a failed property still earns. */
-    static final String PARTIAL_CREDIT = "partial credit";
     static final String NOT_JUDGED = "Not judged, because another mistake came first: ";
 
     public Finding {
@@ -50,7 +48,7 @@ public record Finding(String key, String sentence, Property.Kind kind, int point
     /** The same, shown on this run. */
     Finding on(Told run, Trace shown) {
         return new Finding(key, sentence, kind, points, verdict, runs, failed, headline, detail, expected, got, run.seed(), shown, marked,
-                coverage, digest, printed, run, outcomes);
+                coverage, digest, printed, run, outcomes, isBlocked, partialCredit);
     }
 
     /** The headline for display. It rewords "No answer:", which programs compare, but which reads as if a node had not replied. */
@@ -70,11 +68,11 @@ public record Finding(String key, String sentence, Property.Kind kind, int point
 
     /** What was earned. */
     public int earned() {
-        return verdict == Verdict.PASS ? points : coverage.getOrDefault(PARTIAL_CREDIT, 0);
+        return verdict == Verdict.PASS ? points : partialCredit;
     }
 
     /** What tells this failure from another: where it broke and how, not on which seed. */
     String signature() {
-        return key + '|' + headline + '|' + detail + '|' + expected + '|' + got;
+        return key + '|' + headline + '|' + detail + '|' + expected + '|' + got + '|' + isBlocked;
     }
 }

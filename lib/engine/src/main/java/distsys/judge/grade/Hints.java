@@ -51,7 +51,7 @@ final class Hints {
         String id = ids.getOrDefault(finding.key(), "");
         if (finding.headline().isEmpty()) return NOT_RUN;
         if (finding.headline().equals(Finding.CODE_FAILED)) return CodeHints.of(finding.detail());
-        if (finding.got().equals(Finding.BLOCKED)) return blocked(exercise, findings, ids, id);
+        if (finding.isBlocked()) return blocked(exercise, findings, ids, id);
         if (id.equals(CUT_SHORT)) return FLOOD;
         List<String> general = ofProperty(exercise, finding);
         if (finding.headline().equals(Finding.NO_ANSWER)) {
@@ -79,7 +79,7 @@ final class Hints {
     /** The run on screen violates another property, so this property's hints would not fit it. */
     private static List<String> blocked(Exercise exercise, List<Finding> findings, Map<String, String> ids, String id) {
         String first = "Another mistake stopped this run before the property could be checked. ";
-        return findings.stream().filter(f -> id.equals(ids.get(f.key())) && !f.got().equals(Finding.BLOCKED)).findFirst()
+        return findings.stream().filter(f -> id.equals(ids.get(f.key())) && !f.isBlocked()).findFirst()
                 .map(cause -> join(List.of(first + "Fix “" + cause.sentence() + "” first; the next hints are for that."),
                         of(exercise, findings, ids, cause)))
                 .orElse(List.of(first + "Fix the other failed properties first, then check again."));

@@ -68,9 +68,10 @@ record Judgement(Method property, Result result, Trials<?> trials) {
     }
 
     private Finding finding(List<String> violated) {
+        boolean isBlocked = result instanceof Violated(Violation v) && v.belongsElsewhere(property.getName(), violated);
         Account account = switch (result) {
             case Passed _ -> new Account(Verdict.PASS, "", trials.note(), null);
-            case Violated(Violation v) when v.belongsElsewhere(property.getName(), violated) -> blockedBy(v);
+            case Violated(Violation v) when isBlocked -> blockedBy(v);
             case Violated(Violation v) -> new Account(Verdict.FAIL, v.headline(), v.detail(), v.expected(), v.got(), v.trace(), v.marked());
             case NoAnswer(LearnersFault fault) -> stoppedBy(fault);
             case GraderFault(Throwable cause) ->
@@ -85,12 +86,12 @@ record Judgement(Method property, Result result, Trials<?> trials) {
                 account.headline, account.detail, account.expected, account.got,
                 ran && account.verdict != Verdict.PASS ? trials.worstSeed() : 0, account.trace, account.marked,
                 ran ? trials.coverage() : Map.of(), ran ? trials.digest() : 0, ran ? trials.printed() : "", ran ? trials.told() : null,
-                ran ? trials.outcomes() : "");
+                ran ? trials.outcomes() : "", isBlocked, ran ? trials.partialCredit() : 0);
     }
 
     private static Account blockedBy(Violation v) {
         String detail = v.detail() + (v.expected().isEmpty() ? "" : " Expected " + v.expected() + ", got " + v.got() + ".");
-        return new Account(Verdict.FAIL, v.headline(), detail, "", Finding.BLOCKED, v.trace(), v.marked());
+        return new Account(Verdict.FAIL, v.headline(), detail, "", "", v.trace(), v.marked());
     }
 
     private Account stoppedBy(LearnersFault fault) {

@@ -56,14 +56,7 @@ public final class LocalSubject<T> implements Subject<T> {
 
     /** @throws LearnersFault that says why {@code answer} cannot be an answer to this exercise */
     public static LocalSubject<?> of(Exercise exercise, Class<?> answer) {
-        LocalSubject<?> subject = of(exercise.type(), exercise.constructor(), answer);
-        for (Class<?> solution : exercise.solvedBy()) {
-            if (Dependencies.uses(answer, solution)) {
-                throw LearnersFault.unusable(answer.getSimpleName() + " uses the library's " + solution.getSimpleName()
-                        + ", which solves this exercise; write that part yourself.");
-            }
-        }
-        return subject;
+        return of(exercise.type(), exercise.constructor(), answer);
     }
 
     /** @throws LearnersFault that says why {@code answer} cannot be what the exercise asks for */

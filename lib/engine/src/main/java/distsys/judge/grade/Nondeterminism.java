@@ -31,7 +31,7 @@ public final class Nondeterminism {
 
     static Row row(String sentence, Scope scope) {
         var finding = new Finding("deterministic", "The same seed gives the same run", Property.Kind.SAFETY, 0, Verdict.FAIL, 0, 0,
-                "Your code is not deterministic:", sentence + ".", "", "", 0, null, List.of(), Map.of(), 0, "", null, "");
+                "Your code is not deterministic:", sentence + ".", "", "", 0, null, List.of(), Map.of(), 0, "", null, "", false, 0);
         return new Row(finding, scope, HINTS);
     }
 }

@@ -4,6 +4,7 @@ import distsys.see.Shown;
 import distsys.see.SpaceTime;
 import distsys.trace.Plural;
 import distsys.trace.Trace;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
@@ -20,9 +21,10 @@ import java.util.List;
  * @param hints       if the visible check's {@link #failure} is a violation, its first hint and any more that were asked for; else empty
  * @param allHints    how many hints that violation has
  * @param printed     how many lines the learner's code printed meanwhile
+ * @param attempt     the stages and the help that a learner sees with it; null if it was not made for one. Equality ignores it
  */
 public record Report(String exercise, String title, Scope scope, List<Finding> findings, String explanation, String later, String problem,
-                     List<String> hints, int allHints, long printed) implements Shown {
+                     List<String> hints, int allHints, long printed, Attempt attempt) implements Shown {
 
     /** So many events fit on a page. */
     private static final int READABLE = 60;
@@ -30,6 +32,27 @@ public record Report(String exercise, String title, Scope scope, List<Finding> f
     public Report {
         findings = List.copyOf(findings);
         hints = List.copyOf(hints);
+    }
+
+    public Report(String exercise, String title, Scope scope, List<Finding> findings, String explanation, String later, String problem,
+                  List<String> hints, int allHints, long printed) {
+        this(exercise, title, scope, findings, explanation, later, problem, hints, allHints, printed, null);
+    }
+
+    Report of(Attempt learners) {
+        return new Report(exercise, title, scope, findings, explanation, later, problem, hints, allHints, printed, learners);
+    }
+
+    @Override public boolean equals(Object other) {
+        return other instanceof Report report && data().equals(report.data());
+    }
+
+    @Override public int hashCode() {
+        return data().hashCode();
+    }
+
+    private List<Object> data() {
+        return Arrays.asList(exercise, title, scope, findings, explanation, later, problem, hints, allHints, printed);
     }
 
     /** Pass if everything holds; fault if we are to blame for anything. */
@@ -95,19 +118,17 @@ public record Report(String exercise, String title, Scope scope, List<Finding> f
 
     /** Uncovers one more hint for the failure that is displayed, and returns all so far: {@code grade(…).hint()}. */
     public String hint() {
-        Attempt attempt = Attempt.behind(this);
         return attempt == null ? withoutHelp() : attempt.nextHint();
     }
 
     /** A worked solution up to the stage that is displayed, or a sentence if there is none. Your progress notes that you have seen it. */
     public String solution() {
-        Attempt attempt = Attempt.behind(this);
         String solution = attempt == null ? withoutHelp() : attempt.answer().solution(attempt.stage());
         return solution.isEmpty() ? Attempt.NO_SOLUTION : solution;
     }
 
     private String withoutHelp() {
-        return problem.isEmpty() ? "Run grade(…) again, and ask the new report." : problem;
+        return problem.isEmpty() ? "Only a report of grade(…) has hints and a solution." : problem;
     }
 
     @Override public String text() {
@@ -144,7 +165,7 @@ public record Report(String exercise, String title, Scope scope, List<Finding> f
         if (f.verdict() == Verdict.PASS) return f.detail();
         if (f.verdict() == Verdict.FAULT || f.headline().equals(Finding.NO_ANSWER)) return "";
         if (f.headline().equals(Finding.CODE_FAILED)) return "Not judged, because your code failed first.";
-        if (f.got().equals(Finding.BLOCKED)) return Finding.NOT_JUDGED + f.headline();
+        if (f.isBlocked()) return Finding.NOT_JUDGED + f.headline();
         return findings.size() - passed() > 1 ? f.headline() : "";
     }
 

@@ -31,7 +31,7 @@ final class ReportHtml {
 
     ReportHtml(Report report) {
         this.report = report;
-        attempt = Attempt.behind(report);
+        attempt = report.attempt();
         celebrates = attempt != null && attempt.hasAdvanced() && !attempt.isPassed() && attempt.shown().scope().isOfStage();
     }
 
@@ -184,7 +184,7 @@ final class ReportHtml {
             return tag("div", "padding:4px 0 4px 15px", line + text("div", SMALL + "margin-left:20px", row.detail()));
         }
         boolean isAbove = attempt != null && row == attempt.shown() && !celebrates;
-        String headline = (f.got().equals(Finding.BLOCKED) ? Finding.NOT_JUDGED : "") + row.headline();
+        String headline = (f.isBlocked() ? Finding.NOT_JUDGED : "") + row.headline();
         String why = tag("div", "white-space:pre-wrap", text("b", "", headline) + Markup.xml(" " + row.detail()))
                 + text("div", SMALL, row.expectation()) + text("div", SMALL, row.scope().isOfStage() ? "" : ReportText.shortest(f));
         return fold(row.hasRun() ? data("run", row.id()) : "", "", line,

@@ -14,7 +14,7 @@ final class ReportPrints {
 
     static String text(Report report) {
         if (report.printed() == 0) return "";
-        Attempt attempt = Attempt.behind(report);
+        Attempt attempt = report.attempt();
         String shown = shown(report, attempt == null || attempt.isPassed() ? null : attempt.run(attempt.shown()));
         return "\n\n" + head(report, shown) + (shown.isEmpty() ? "" : "\n" + shown.indent(4).stripTrailing());
     }

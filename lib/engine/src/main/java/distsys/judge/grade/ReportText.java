@@ -16,7 +16,7 @@ final class ReportText {
 
     ReportText(Report report) {
         this.report = report;
-        attempt = Attempt.behind(report);
+        attempt = report.attempt();
     }
 
     @Override public String toString() {

@@ -69,7 +69,7 @@ record Row(Finding finding, Scope scope, List<String> hints, Clues clues) {
 
     State state() {
         if (finding.verdict() == Verdict.PASS) return State.PASSED;
-        boolean isUnjudged = finding.headline().isEmpty() || finding.got().equals(Finding.BLOCKED) || finding.isIdle();
+        boolean isUnjudged = finding.headline().isEmpty() || finding.isBlocked() || finding.isIdle();
         return isUnjudged ? State.UNTESTED : State.FAILED;
     }
 

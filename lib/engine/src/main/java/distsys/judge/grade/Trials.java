@@ -7,6 +7,7 @@ import distsys.run.Thrown;
 import distsys.trace.Plural;
 import java.lang.reflect.Method;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -33,6 +34,7 @@ public final class Trials<T> {
     private final Told only;
     private String printed = "";
     private final Map<String, Integer> coverage = new TreeMap<>();
+    private OptionalInt partialCredit = OptionalInt.empty();
     private final StringBuilder outcomes = new StringBuilder();
     private int runs, failed;
     private long digest, events;
@@ -147,7 +149,11 @@ public final class Trials<T> {
 
     /** The property earns this many of its points even if it fails. Of several calls, the lowest counts. */
     public void partialCredit(int points) {
-        coverage.merge(Finding.PARTIAL_CREDIT, points, Math::min);
+        partialCredit = OptionalInt.of(Math.min(points, partialCredit.orElse(points)));
+    }
+
+    int partialCredit() {
+        return partialCredit.orElse(0);
     }
 
     String note() {

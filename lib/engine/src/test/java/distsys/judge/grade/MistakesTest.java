@@ -18,7 +18,7 @@ class MistakesTest {
 
     private static Finding finding(String key, String outcomes) {
         return new Finding(key, "", Property.Kind.SAFETY, 1, Verdict.FAIL, 4, 2, "", "", "", "", 1, null, List.of(), Map.of(), 0, "", null,
-                outcomes);
+                outcomes, false, 0);
     }
 
     @Test @DisplayName("one that fails on the same runs in the same way is like that mistake")
