@@ -7,6 +7,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
+from course import cli
 from course.base.paths import ROOT
 from course.install.environment import python
 

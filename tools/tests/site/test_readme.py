@@ -1,6 +1,5 @@
-"""The README stays short, and links to sections that have left it or the manual still work."""
+"""The README stays short, and agrees with the routes and the manual."""
 
-import json
 import re
 import tempfile
 import unittest
@@ -9,36 +8,10 @@ from unittest import mock
 
 from course.authoring import index
 from course.base.paths import ROOT
-from course.content.site_text import Prose, addresses
-from course.site import site_front
-from course.site.site_pages import ANCHOR, Site
+from course.content.site_text import addresses
+from course.site.site_pages import Site
 
 MOST_WORDS = 1_200
-# Every anchor that the README has had is in KEPT or in MOVED.
-KEPT = {"distributed-systems-live", "limits-and-speed", "a-first-look", "install-it",
-        "the-main-route", "the-docs", "licence"}
-# By page: each anchor, and the address of the link that follows it.
-MOVED = {
-    "README.md": {
-        "the-crash-course": "notebooks/README.md#the-crash-course",
-        "a-semester": "notebooks/README.md#the-full-semester",
-        "systems-in-production": "docs/routes.md#systems-in-production",
-        "the-incident-room": "docs/routes.md#the-incident-room",
-        "the-folders": "CONTRIBUTING.md",
-        "change-something": "CONTRIBUTING.md",
-        "for-learners": "docs/README.md#for-learners",
-        "for-instructors": "docs/README.md#for-instructors",
-        "for-users-of-the-library": "docs/README.md#for-users-of-the-library",
-        "for-contributors": "CONTRIBUTING.md",
-    },
-    "docs/library.md": {
-        "where-a-new-thing-goes": "recipes.md#where-a-new-thing-goes",
-        "a-new-fault": "recipes.md#a-new-fault",
-        "a-new-picture": "recipes.md#a-new-picture",
-        "an-exercise-whole": "exercises.md#the-parts-of-an-exercise",
-    },
-    "docs/lessons.md": {"stages": "exercises.md#stages"},
-}
 
 
 def text(file: str | Path) -> str:
@@ -64,25 +37,3 @@ class Readme(unittest.TestCase):
     def test_the_manuals_index_lists_every_page(self) -> None:
         listed = {address for _, address in addresses(text("docs/README.md"))}
         self.assertEqual({page.name for page in ROOT.glob("docs/*.md")} - listed, {"README.md"})
-
-
-class OldAnchors(unittest.TestCase):
-    def test_a_moved_section_leaves_a_link_to_its_new_place(self) -> None:
-        for page, moved in MOVED.items():
-            html = Prose().html(text(page))
-            for anchor, address in moved.items():
-                with self.subTest(f"{page}#{anchor}"):
-                    following = re.findall(f'id="{anchor}".*?<a href="(.*?)"', html)
-                    self.assertEqual(following, [address])
-                    file, _, section = address.partition("#")
-                    there = ANCHOR.findall(Prose().html(text(Path(page).parent / file)))
-                    self.assertIn(section, ["", *there])
-
-    def test_the_site_has_the_readmes_anchors_and_its_front_page_forwards_them(self) -> None:
-        site, wanted = Site(ROOT), {*KEPT, *MOVED["README.md"]}
-        about = site.page(Path("README.md")).content.decode()
-        self.assertEqual(wanted - set(ANCHOR.findall(about)), set())
-        cluster = dict.fromkeys(("html", "cells", "hello", "crashes", "recordings"), "")
-        front = next(site.own_pages(cluster | {"lesson": site_front.LESSON})).content.decode()
-        [forwarded] = re.findall(r"if \((\[.*?])\.indexOf\(location\.hash", front)
-        self.assertEqual(wanted - set(json.loads(forwarded)), set())

@@ -13,13 +13,11 @@
  * {@link distsys.algo.clock.VectorTraffic}, random conversations that stamp what they do, with {@link distsys.algo.clock.Stamps},
  * the questions asked of their traces; {@link distsys.algo.clock.Lock}, {@link distsys.algo.clock.LamportLock},
  * {@link distsys.algo.clock.SparingLock} and
- * {@link distsys.algo.clock.MutualExclusion}, their judge; {@link distsys.algo.clock.PhysicalClock};
- * {@link distsys.algo.clock.HybridClock}.
+ * {@link distsys.algo.clock.MutualExclusion}, their judge; {@link distsys.algo.clock.PhysicalClock}.
  *
  * <p>Papers: L. Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System", CACM 21(7), 1978, pp. 558–565: partial
  * order (p. 559), logical clocks IR1 and IR2 (p. 560), total order and lock (pp. 561–562), physical clocks PC1, PC2, IR1', IR2' and
- * the bound on their difference (pp. 562–564). C. Fidge, 1988, and F. Mattern, 1989: vector clocks. S. Kulkarni et al., "Logical
- * Physical Clocks", OPODIS 2014: hybrid clocks.
+ * the bound on their difference (pp. 562–564). C. Fidge, 1988, and F. Mattern, 1989: vector clocks.
  *
  * <p>Simplified: nothing crashes and no message is lost, as in the paper; the lock serves processes that ask a fixed number of
  * times; clocks drift at a constant rate. Notebook: {@code 15-time-and-clocks}.

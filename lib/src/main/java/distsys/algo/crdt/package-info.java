@@ -10,11 +10,7 @@
  * <tr><td>{@link distsys.algo.crdt.Crdt}</td>
  *     <td>what all have in common: {@code merge}, and for each update the new state or the news alone</td></tr>
  * <tr><td>{@link distsys.algo.crdt.GCounter}, {@link distsys.algo.crdt.PnCounter}</td><td>counters: one grows, one shrinks, too</td></tr>
- * <tr><td>{@link distsys.algo.crdt.GSet}, {@link distsys.algo.crdt.TwoPhaseSet}, {@link distsys.algo.crdt.OrSet}</td>
- *     <td>sets in which an element stays; can go once; can come and go</td></tr>
- * <tr><td>{@link distsys.algo.crdt.LwwRegister}, {@link distsys.algo.crdt.MvRegister}</td>
- *     <td>one value: the last write, or all that competed</td></tr>
- * <tr><td>{@link distsys.algo.crdt.OrMap}</td><td>a multi-value register under each key</td></tr>
+ * <tr><td>{@link distsys.algo.crdt.GSet}</td><td>a set in which an element stays</td></tr>
  * <tr><td>{@link distsys.algo.crdt.CounterServer}, {@link distsys.algo.crdt.SetServer}</td>
  *     <td>nodes for the workloads {@code g-counter}, {@code pn-counter} and {@code g-set}</td></tr>
  * </table>

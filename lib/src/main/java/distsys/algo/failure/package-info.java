@@ -6,9 +6,8 @@
  * <em>omission</em> is an answer that is infinitely late, and a late answer is one of the things that a process may do which may do
  * anything (<em>Byzantine</em>). A protocol is right <em>for a class</em>; on a larger one it waits for ever or says what is wrong.
  *
- * <p>Cast: {@link distsys.algo.failure.View}, all that one process can see; {@link distsys.algo.failure.Replica},
- * {@link distsys.algo.failure.WriteClient} and {@link distsys.algo.failure.ReadClient}, one number in five copies, under four
- * {@link distsys.algo.failure.Rule}s; {@link distsys.algo.failure.Suspect} and {@link distsys.algo.failure.Examiner}, question and
+ * <p>Cast: {@link distsys.algo.failure.View}, all that one process can see;
+ * {@link distsys.algo.failure.Suspect} and {@link distsys.algo.failure.Examiner}, question and
  * {@link distsys.algo.failure.Answer}, from which a {@link distsys.algo.failure.Diagnosis} is made. How to watch for silence is the
  * chapter {@link distsys.algo.detect}.
  *

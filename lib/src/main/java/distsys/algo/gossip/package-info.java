@@ -13,13 +13,13 @@
  * <em>anti-entropy</em>: now and then two nodes compare all they have. To say what one has takes less than to send it: its versions, or
  * a tree of hashes, of which only the parts that differ are looked at.
  *
- * <table><caption>Cast</caption> <tr><td>{@link distsys.algo.gossip.Exchange}</td><td>push, pull, or both</td></tr> <tr><td>{@link
- * distsys.algo.gossip.Rounds}</td><td>gossip for ever, as a function, for many nodes; its law</td></tr> <tr><td>{@link
- * distsys.algo.gossip.Rumour}</td><td>a node that passes on one piece of news, and may lose interest</td></tr> <tr><td>{@link
- * distsys.algo.gossip.Residue}</td><td>how many never hear it, as formulas</td></tr> <tr><td>{@link distsys.algo.gossip.Database},
+ * <table><caption>Cast</caption> <tr><td>{@link distsys.algo.gossip.Exchange}</td><td>push, pull, or both</td></tr>
+ * <tr><td>{@link
+ * distsys.algo.gossip.Rumour}</td><td>a node that passes on one piece of news, and may lose interest</td></tr>
+ * <tr><td>{@link distsys.algo.gossip.Database},
  * {@link distsys.algo.gossip.Item}</td><td>a copy of what all have, in which the newest wins</td></tr> <tr><td>{@link
  * distsys.algo.gossip.Reconciliation}, {@link distsys.algo.gossip.Merkle}</td><td>how two copies become equal, and what that
- * costs</td></tr> <tr><td>{@link distsys.algo.gossip.Replica}</td><td>a node with a copy: anti-entropy and nothing else</td></tr>
+ * costs</td></tr>
  * <tr><td>{@link distsys.algo.gossip.PushSum}</td><td>a node that learns an average, or how many nodes there are</td></tr> </table>
  *
  * <p>Papers: A. Demers et al., "Epidemic algorithms for replicated database maintenance", PODC 1987. B. Pittel, "On spreading a rumor",

@@ -7,7 +7,7 @@
  * property that can be had on both sides of a cut, unlike the register of {@link distsys.algo.cap}. What remains is to remember, across
  * a crash, what one has given out, and not to trust a clock that is set back.
  *
- * <p>Cast: {@link distsys.algo.ids.Issuer}, a machine that gives out ids, whose subclasses say how: {@link distsys.algo.ids.WallClock},
+ * <p>Cast: {@link distsys.algo.ids.Issuer}, a machine that gives out ids, whose subclasses say how:
  * {@link distsys.algo.ids.RandomBits}, {@link distsys.algo.ids.Snowflake}; {@link distsys.algo.ids.Central}, the machine that all ask;
  * {@link distsys.algo.ids.Asker}, who wants ids, and {@link distsys.algo.ids.Harvest}, what all of them got;
  * {@link distsys.algo.ids.Birthday}, how many equal pairs to expect among random ids, and {@link distsys.algo.ids.Draw}, how many there

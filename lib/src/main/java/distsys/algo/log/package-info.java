@@ -14,7 +14,6 @@
  * <tr><td>{@link distsys.algo.log.Broker}</td><td>keeps the partitions and the group's offsets, and shares the partitions out</td></tr>
  * <tr><td>{@link distsys.algo.log.Producer}</td><td>sends messages in batches, as fast as its processor can</td></tr>
  * <tr><td>{@link distsys.algo.log.LogConsumer}</td><td>a member of the group; what it does with a partition is up to its subclass</td></tr>
- * <tr><td>{@link distsys.algo.log.BatchConsumer}</td><td>one that commits after each batch, or before it</td></tr>
  * <tr><td>{@link distsys.algo.log.Done}</td><td>what consumers have done, read off a trace</td></tr>
  * </table>
  *

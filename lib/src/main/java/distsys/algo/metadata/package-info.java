@@ -7,7 +7,6 @@
  *
  * <table><caption>Cast</caption>
  * <tr><td>{@link distsys.algo.metadata.MetadataMaster}</td><td>says where the chunks of a file are, one question after the other</td></tr>
- * <tr><td>{@link distsys.algo.metadata.ReadTask}</td><td>a task that opens and reads files</td></tr>
  * <tr><td>{@link distsys.algo.metadata.Division}</td><td>which master knows which name</td></tr>
  * </table>
  *

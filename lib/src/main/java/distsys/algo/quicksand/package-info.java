@@ -6,8 +6,8 @@
  * Most guesses are right. For the others somebody has to say sorry, and the question is what that costs. It goes well where work can be
  * done in any order and more than once: associative, commutative, idempotent.
  *
- * <p>Cast: {@link distsys.algo.quicksand.Shop}, a primary that ships its log; {@link distsys.algo.quicksand.Desk}, which sells seats
- * without asking; {@link distsys.algo.quicksand.Copies}, a value on several machines of which a read asks some; {@link
+ * <p>Cast: {@link distsys.algo.quicksand.Shop}, a primary that ships its log;
+ * {@link distsys.algo.quicksand.Copies}, a value on several machines of which a read asks some; {@link
  * distsys.algo.quicksand.Cart} and its {@link distsys.algo.quicksand.Change}s.
  *
  * <p>Papers: P. Helland and D. Campbell, "Building on quicksand", CIDR 2009; W. Vogels, "Eventually consistent", CACM 52(1), 2009.

@@ -14,8 +14,7 @@
  * distsys.algo.raft.Configuration}, who the servers are; {@link distsys.algo.raft.Options}, what is switched on beyond the first half of
  * the paper; {@link distsys.algo.raft.RaftClient}, who asks; {@link distsys.algo.raft.Safety}, the five properties that must hold at all
  * times; {@link distsys.algo.raft.Scenario}, which plays a story told in commands. For lessons there are {@link
- * distsys.algo.raft.VoteRule}, a learner's rule for the vote, which {@link distsys.algo.raft.RuledRaft} obeys, and {@link
- * distsys.algo.raft.LastHeartbeat}, the servers of figure 16.
+ * distsys.algo.raft.VoteRule}, a learner's rule for the vote, which {@link distsys.algo.raft.RuledRaft} obeys.
  *
  * <pre>{@code
  * import distsys.algo.raft.*;

@@ -6,9 +6,7 @@
  * them share a machine, so what one majority has recorded, the next one asked will know.
  *
  * <p>Cast: {@link distsys.algo.register.Register}, what clients and servers say; {@link distsys.algo.register.RegisterClient}, who
- * puts once and gets once; {@link distsys.algo.register.SingleCopy}; {@link distsys.algo.register.Majority}, the register of
- * Attiya, Bar-Noy and Dolev, "Sharing memory robustly in message-passing systems", JACM 42(1), 1995, in the variant for several
- * writers (Lynch and Shvartsman, "Robust emulation of shared memory using dynamic quorum-acknowledged broadcasts", FTCS 1997).
+ * puts once and gets once.
  *
  * <p>Simplified: nobody crashes for good, nothing is lost, so nobody sends twice; one request at a time is served by one server.
  * Notebook: {@code 40-consensus-and-flp}.

@@ -8,8 +8,7 @@
  * <ul>
  * <li>{@link distsys.algo.spanner.GroupLeader}: the leader of a group, which trusts its clock, and what such leaders and their clients say
  * <li>{@link distsys.algo.spanner.TrueTimeLeader}: one that does not, and waits
- * <li>{@link distsys.algo.spanner.Spanserver}: a machine with replicas of many groups, to measure what a commit costs;
- * {@link distsys.algo.spanner.Customer}: its client
+ * <li>{@link distsys.algo.spanner.Spanserver}: a machine with replicas of many groups, to measure what a commit costs
  * </ul>
  *
  * <p>Corbett et al., "Spanner: Google's globally-distributed database", OSDI 2012. Notebook: {@code 58-spanner}.

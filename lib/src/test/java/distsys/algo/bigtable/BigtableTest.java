@@ -2,7 +2,6 @@ package distsys.algo.bigtable;
 
 import static distsys.Lab.cluster;
 import static distsys.Lab.constant;
-import static distsys.Lab.micros;
 import static distsys.Lab.ms;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -80,17 +79,5 @@ class BigtableTest {
                     return ((Three) run.node(0)).found.size();
                 });
         assertEquals(List.of(0, 2), lengths.stream().distinct().sorted().toList());
-    }
-
-    @ParameterizedTest(name = "{0} servers share a link: {1} reads a second")
-    @DisplayName("§7: as many blocks a second as their link carries, and no more than one server reads alone")
-    @CsvSource({"1,1212", "8,238"})
-    void links(int servers, int rate) {
-        var load = new Load("random reads", 1_212, 1, 65_536, 0);
-        var run = cluster(1, () -> (Node<?>) new FileSystem()).with(servers, TabletServer::new)
-                .with(servers, () -> new Tester(load, servers, ms(500)))
-                .latency(constant(micros(100))).uplink(125e6, IntStream.rangeClosed(1, servers).toArray()).until(ms(1_500)).run();
-        long values = run.nodes().stream().mapToLong(node -> node instanceof Tester tester ? tester.values() : 0).sum();
-        assertEquals(rate, (double) values / servers, rate * 0.02);
     }
 }

@@ -90,27 +90,4 @@ class LogicalClocksTest {
             assertTrue(!VectorClock.less(List.of(1, 0), List.of(0, 1)));
         }
     }
-
-    @Nested @DisplayName("a hybrid clock")
-    class Hybrid {
-
-        @Test @DisplayName("shows machine time while machine time moves, and counts while it stands (figure 5)")
-        void counts() {
-            var clock = new HybridClock();
-            assertEquals(new HybridClock.Stamp(10, 0), clock.tick(10));
-            assertEquals(new HybridClock.Stamp(10, 1), clock.tick(10));
-            assertEquals(new HybridClock.Stamp(10, 2), clock.tick(9));
-            assertEquals(new HybridClock.Stamp(11, 0), clock.tick(11));
-        }
-
-        @Test @DisplayName("goes past every stamp it receives (figure 5)")
-        void goesPast() {
-            var clock = new HybridClock();
-            clock.tick(10);
-            assertEquals(new HybridClock.Stamp(15, 8), clock.receive(new HybridClock.Stamp(15, 7), 11));
-            assertEquals(new HybridClock.Stamp(15, 9), clock.receive(new HybridClock.Stamp(12, 40), 12));
-            assertEquals(new HybridClock.Stamp(15, 10), clock.receive(new HybridClock.Stamp(15, 3), 13));
-            assertEquals(new HybridClock.Stamp(20, 0), clock.receive(new HybridClock.Stamp(15, 3), 20));
-        }
-    }
 }

@@ -21,39 +21,6 @@ enum Kind {
         @Override Crdt<?> delta(Crdt<?> now, NodeId who, int choice) {
             return ((GSet<String>) now).addDelta(WORDS.get(choice));
         }
-    },
-    TWO_PHASE_SET(TwoPhaseSet.<String>empty()) {
-        @SuppressWarnings("unchecked")
-        @Override Crdt<?> delta(Crdt<?> now, NodeId who, int choice) {
-            var set = (TwoPhaseSet<String>) now;
-            return choice < 2 ? set.addDelta(WORDS.get(choice)) : set.removeDelta(WORDS.get(choice - 2));
-        }
-    },
-    OR_SET(OrSet.<String>empty()) {
-        @SuppressWarnings("unchecked")
-        @Override Crdt<?> delta(Crdt<?> now, NodeId who, int choice) {
-            var set = (OrSet<String>) now;
-            return choice < 2 ? set.addDelta(who, WORDS.get(choice)) : set.removeDelta(WORDS.get(choice - 2));
-        }
-    },
-    LWW_REGISTER(LwwRegister.<String>empty()) {
-        @SuppressWarnings("unchecked")
-        @Override Crdt<?> delta(Crdt<?> now, NodeId who, int choice) {
-            return ((LwwRegister<String>) now).writeDelta(who, choice, WORDS.get(choice));
-        }
-    },
-    MV_REGISTER(MvRegister.<String>empty()) {
-        @SuppressWarnings("unchecked")
-        @Override Crdt<?> delta(Crdt<?> now, NodeId who, int choice) {
-            return ((MvRegister<String>) now).writeDelta(who, WORDS.get(choice));
-        }
-    },
-    OR_MAP(OrMap.<String, Integer>empty()) {
-        @SuppressWarnings("unchecked")
-        @Override Crdt<?> delta(Crdt<?> now, NodeId who, int choice) {
-            var map = (OrMap<String, Integer>) now;
-            return choice < 2 ? map.putDelta(who, WORDS.get(choice), choice) : map.removeDelta(WORDS.get(choice - 2));
-        }
     };
 
     /** How many updates each type has. */

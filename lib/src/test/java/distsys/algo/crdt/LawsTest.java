@@ -72,11 +72,11 @@ class LawsTest {
     private static final class Copy extends Node<Copy.Msg> {
         sealed interface Msg {}
         record Update(int which) implements Msg {}
-        record News(Dot name, Crdt<?> delta) implements Msg {}
+        record News(String name, Crdt<?> delta) implements Msg {}
 
         private final Kind kind;
         private Crdt<?> value;
-        private final TreeSet<Dot> heard = new TreeSet<>();
+        private final TreeSet<String> heard = new TreeSet<>();
 
         Copy(Kind kind) {
             this.kind = kind;
@@ -90,7 +90,7 @@ class LawsTest {
         @Override protected void receive(NodeId from, Msg msg) {
             switch (msg) {
                 case Update(int which) -> {
-                    var news = new News(new Dot(id(), which), kind.delta(value, id(), which == 2 || id().index() == 2 ? 2 : 0));
+                    var news = new News(id() + " " + which, kind.delta(value, id(), which == 2 || id().index() == 2 ? 2 : 0));
                     hear(news);
                     broadcast(news);
                     if (id().index() == 0 && which == 1) after(ms(1), new Update(2));

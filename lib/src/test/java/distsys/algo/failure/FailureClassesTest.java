@@ -3,23 +3,17 @@ package distsys.algo.failure;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import distsys.Cluster;
 import distsys.Lab;
 import distsys.algo.detect.Heart;
 import distsys.algo.detect.Watcher;
-import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Fault;
 import distsys.run.Fault.Lie;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("crash ⊂ omission ⊂ timing ⊂ Byzantine")
@@ -42,50 +36,6 @@ class FailureClassesTest {
         assertEquals(crash, view(seed, new Fault.Byzantine(at, null, 1, Lie.SILENT)));
         assertNotEquals(crash, view(seed), "a crash can be seen");
         assertNotEquals(crash, view(seed, new Fault.Cut(at, Lab.ms(450), List.of(1), List.of(0), true)), "an omission can end");
-    }
-
-    @Nested @DisplayName("one of five replicas fails, and")
-    class Matrix {
-
-        private static Set<String> outcomes(Rule rule, List<Fault> faults) {
-            Cluster<Node<?>> store = Lab.cluster(5, Replica::new).with(1, () -> new WriteClient(rule))
-                    .with(1, () -> new ReadClient(rule)).until(Lab.seconds(1));
-            return new TreeSet<>(store.faults(faults).seeds(1, 100).map(run -> ReadClient.in(run.nodes()).outcome()));
-        }
-
-        private static List<Fault> faults(String name) {
-            Duration begin = Duration.ZERO, end = Lab.ms(30);
-            return switch (name) {
-                case "none" -> List.of();
-                case "crash" -> List.of(new Fault.Crash(begin, null, 0));
-                case "down" -> List.of(new Fault.Crash(begin, end, 0));
-                case "amnesia" -> List.of(new Fault.Crash(Lab.ms(20), Lab.ms(21), 0),          // after it acknowledged
-                        new Fault.Lag(begin, end, List.of(5), List.of(3, 4), Lab.ms(100)));
-                case "sends nothing" -> List.of(new Fault.Cut(begin, end, List.of(0), List.of(5, 6), true));
-                case "hears nothing" -> List.of(new Fault.Cut(begin, end, List.of(5, 6), List.of(0), true));
-                case "slow" -> List.of(new Fault.Slow(begin, end, 0, Lab.ms(200)));
-                case "pause" -> List.of(new Fault.Pause(begin, end, 0));
-                case "lie" -> List.of(new Fault.Byzantine(begin, null, 0, Lie.LIE));
-                case "equivocate" -> List.of(new Fault.Byzantine(begin, null, 0, Lie.EQUIVOCATE));
-                default -> throw new IllegalArgumentException(name);
-            };
-        }
-
-        @ParameterizedTest(name = "{0}: {1} | {2} | {3} | {4}") @DisplayName("each rule is right for its class: what 100 runs end with, for all, available, majority, masking")
-        @CsvSource({"none, right, right, right, right", "crash, never, right, right, right", "down, never, wrong, right, right",
-                "amnesia, right, wrong, right wrong, right", "sends nothing, never, right, right, right",
-                "hears nothing, never, wrong, right, right", "slow, right, wrong, right, right", "pause, right, right, right, right",
-                "lie, never, right wrong, right wrong, right", "equivocate, never, right wrong, right wrong, right"})
-        void outcome(String fault, String all, String available, String majority, String masking) {
-            assertEquals(words(all), outcomes(Rule.ALL, faults(fault)));
-            assertEquals(words(available), outcomes(Rule.AVAILABLE, faults(fault)));
-            assertEquals(words(majority), outcomes(Rule.MAJORITY, faults(fault)));
-            assertEquals(words(masking), outcomes(Rule.MASKING, faults(fault)));
-        }
-
-        private static Set<String> words(String text) {
-            return new TreeSet<>(List.of(text.split(" ")));
-        }
     }
 
     @Test @DisplayName("an examiner writes down what is missing, late and wrong")
