@@ -49,19 +49,19 @@ class OrThrowTest {
                 linearizable(register()));
     }
 
-    @Test @DisplayName("fails for a violated claim, with the shortest run") @SuppressWarnings("deprecation")
+    @Test @DisplayName("fails for a violated claim, with the shortest run")
     void violated() {
         var all = explore(2, Greeter::new).always("deaf", s -> s.nodes().getFirst().heard == 0);
         assertTrue(all.hasViolation());
-        assertFalse(all.hasError() || all.failed());
+        assertFalse(all.hasError());
         fails(all::orThrow, "always “deaf” fails", "The shortest run", "n0 receives");
         fails(explore(2, Greeter::new).sometimes("twice", s -> s.nodes().getFirst().heard == 2)::orThrow, "sometimes “twice” fails");
     }
 
-    @Test @DisplayName("fails for a handler that throws, whichever question it asks") @SuppressWarnings("deprecation")
+    @Test @DisplayName("fails for a handler that throws, whichever question it asks")
     void error() {
         var all = explore(2, Thrower::new).always("true", _ -> true);
-        assertTrue(all.hasError() && all.failed());
+        assertTrue(all.hasError());
         assertThrows(IllegalStateException.class, all::hasViolation);
         fails(all::orThrow, "out of order", "The shortest run");
     }

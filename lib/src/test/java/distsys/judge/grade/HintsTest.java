@@ -109,7 +109,8 @@ class HintsTest {
     void thrown() {
         Map.of(new NullPointerException(), "is null", new StackOverflowError(), "base case", new OutOfMemoryError(), "each loop",
                 new IndexOutOfBoundsException(), "size() - 1", new IllegalStateException(), "println").forEach((thrown, words) -> {
-                    List<String> hints = ofFirst(failed(BROWSE, Finding.CODE_FAILED, LearnersFault.of("f()", thrown).getMessage(), false, ""));
+                    List<String> hints = ofFirst(failed(BROWSE, Finding.CODE_FAILED,
+                            LearnersFault.of("f()", thrown).getMessage(), false, ""));
                     assertTrue(hints.toString().contains(words), () -> thrown + ": " + hints);
                 });
     }

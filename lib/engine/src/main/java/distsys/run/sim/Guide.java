@@ -89,6 +89,10 @@ public final class Guide extends Detour implements Choices {
         return simulation.run();
     }
 
+    private boolean isUp(Event at) {
+        return simulation.nodes.all[at.node().index()].up;
+    }
+
     private void attach(Simulation<?> to) {
         simulation = to;
         schedule.attach(to);
@@ -144,7 +148,7 @@ public final class Guide extends Detour implements Choices {
         current = super.remove();
         pending.remove(current);
         Event step = steps.get(current);
-        if (step != null && !current.cancelled && current.way != Item.LOST && simulation.nodes.all[step.node().index()].up) schedule.halt(step);
+        if (step != null && !current.cancelled && current.way != Item.LOST && isUp(step)) schedule.halt(step);
         return current;
     }
 
@@ -152,7 +156,7 @@ public final class Guide extends Detour implements Choices {
     private long original() {
         if (current != null) return steps.containsKey(current) ? steps.get(current).seq() : Event.NONE;
         // Nodes start in order, so the one that is starting is the last one that is up.
-        return example.keptOfKind(Kind.START).reversed().stream().filter(e -> simulation.nodes.all[e.node().index()].up).mapToLong(Event::seq)
+        return example.keptOfKind(Kind.START).reversed().stream().filter(this::isUp).mapToLong(Event::seq)
                 .findFirst().orElse(Event.NONE);
     }
 
