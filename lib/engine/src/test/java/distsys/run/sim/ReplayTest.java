@@ -47,7 +47,7 @@ class ReplayTest {
     }
 
     private static Simulation<ReplicatedLog> simulation(Settings settings, EventQueue queue, Set<Long> suppressed) {
-        return new Simulation<>(settings, IDS, Collections.nCopies(4, ReplicatedLog::new), Supervision.none(), queue, suppressed);
+        return new Simulation<>(settings, IDS, Collections.nCopies(4, ReplicatedLog::new), Supervision.none(), queue, suppressed, 4, 4);
     }
 
     /** What the fresh JVM runs: every plan read back from its file, on the other queue. */
@@ -83,7 +83,8 @@ class ReplayTest {
         List<Event> delivered = whole.keptOfKind(Kind.DELIVER);
         if (delivered.isEmpty()) return;
         int which = (int) (seed % delivered.size());
-        Trace without = run(settings, new CalendarQueue(), Set.of(base.deliveredKeys().get(which))).trace();
+        List<Long> delivered = ((ChosenLosses.Shrinking) base.network.chosenLosses).deliveredKeys();
+        Trace without = run(settings, new CalendarQueue(), Set.of(delivered.get(which))).trace();
 
         Causality causality = Causality.of(whole);
         Event lost = delivered.get(which);
