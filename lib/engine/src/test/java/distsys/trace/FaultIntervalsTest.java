@@ -4,6 +4,7 @@ import static distsys.Lab.cluster;
 import static distsys.Lab.ms;
 import static distsys.Lab.seconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.Cluster;
@@ -63,6 +64,19 @@ class FaultIntervalsTest {
                 .run().trace();
         assertEquals(List.of(new Down(100_000_000, 200_000_000, true),
                 new Down(200_000_000, 500_000_000, false)), Down.of(trace, NodeId.of(0)));
+    }
+
+    @Test void aReplaySkipsNoFaultForOneThatDidNothing() {
+        var faulty = THREE.fault(new Fault.Pause(ms(5), ms(25), 0)).crash(0, ms(15))
+                .partition(ms(25), ms(45), 1);
+        Trace trace = faulty.run().trace();
+        assertEquals(trace.digest(), faulty.replay(trace).trace().digest());
+    }
+
+    @Test void aReplayWithOtherFaultsIsRefused() {
+        Trace trace = THREE.partition(ms(25), ms(45), 1).withoutFields().run().trace();
+        assertThrows(IllegalArgumentException.class,
+                () -> THREE.partition(ms(15), ms(25), 1).replay(trace));
     }
 
     @Test void everyMessageLostToAPartitionLiesInsideADrawnOne() {

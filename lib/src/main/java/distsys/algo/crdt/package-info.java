@@ -16,11 +16,11 @@
  * </table>
  *
  * <p>Papers: Shapiro, Preguiça, Baquero, Zawirski, "A comprehensive study of convergent and commutative replicated data types", INRIA
- * RR-7506, 2011 (the types, §3). Bieniusa and others, "An optimized conflict-free replicated set", INRIA RR-8083, 2012 (no tombstones).
+ * RR-7506, 2011 (the types, §3).
  * Almeida, Shoker, Baquero, "Delta state replicated data types", 2018 (news instead of whole states). Notebook: {@code
  * 33-lab-global-counter}.
  *
- * <p>Simplified: nodes are known from the start and none leaves for good, so no total and no version vector is ever cleaned up. A node's
+ * <p>Simplified: nodes are known from the start and none leaves for good, so no total is ever cleaned up. A node's
  * name stands for one past: who comes back without its disk must come back under another name.
  */
 package distsys.algo.crdt;

@@ -12,10 +12,10 @@
  * chapter {@link distsys.algo.detect}.
  *
  * <p>Papers: F. Cristian, "Understanding fault-tolerant distributed systems", CACM 34(2), 1991: the classes. C. Dwork, N. Lynch and
- * L. Stockmeyer, "Consensus in the presence of partial synchrony", JACM 35(2), 1988: the timing models between. D. Malkhi and
- * M. Reiter, "Byzantine quorum systems", Distributed Computing 11(4), 1998: masking quorums. A. Videla, "Failure Modes in Distributed
+ * L. Stockmeyer, "Consensus in the presence of partial synchrony", JACM 35(2), 1988: the timing models between.
+ * A. Videla, "Failure Modes in Distributed
  * Systems", 2013.
  *
- * <p>Simplified: one value is written once and read once; replicas keep it in memory. Notebook: {@code 14-failure-modes}.
+ * <p>Notebook: {@code 14-failure-modes}.
  */
 package distsys.algo.failure;

@@ -28,6 +28,9 @@ public @interface Asks {
     /** {@link Exercise#explanation()}. */
     String explanation();
 
+    /** {@link Exercise#solvedBy()}. */
+    Class<?>[] solvedBy() default {};
+
     /** {@link Exercise#visible()}, to which the runs that the wrong answers need are added. */
     Runs visible() default @Runs(seeds = 20, length = 6, nodes = {2, 3});
 

@@ -32,6 +32,12 @@ public interface Exercise {
         return asks == null ? List.of() : List.of(asks.constructor());
     }
 
+    /** Classes of the library that solve the exercise. An answer that uses one of them is refused. */
+    default List<Class<?>> solvedBy() {
+        Asks asks = getClass().getAnnotation(Asks.class);
+        return asks == null ? List.of() : List.of(asks.solvedBy());
+    }
+
     /** What the learner's class is called in the lesson; where a notebook does not say, it is looked for under this name. */
     default String answer() {
         return asks().answer();

@@ -56,7 +56,14 @@ public final class LocalSubject<T> implements Subject<T> {
 
     /** @throws LearnersFault that says why {@code answer} cannot be an answer to this exercise */
     public static LocalSubject<?> of(Exercise exercise, Class<?> answer) {
-        return of(exercise.type(), exercise.constructor(), answer);
+        LocalSubject<?> subject = of(exercise.type(), exercise.constructor(), answer);
+        for (Class<?> solution : exercise.solvedBy()) {
+            if (Dependencies.uses(answer, solution)) {
+                throw LearnersFault.unusable(answer.getSimpleName() + " uses the library's " + solution.getSimpleName()
+                        + ", which solves this exercise; write that part yourself.");
+            }
+        }
+        return subject;
     }
 
     /** @throws LearnersFault that says why {@code answer} cannot be what the exercise asks for */

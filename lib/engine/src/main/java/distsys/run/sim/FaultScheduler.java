@@ -207,6 +207,9 @@ final class FaultScheduler implements World<SimNode> {
     }
 
     @Override public void note(Kind kind, SimNode node, String text) {
+        if (direct instanceof Schedule schedule && (kind == Kind.HEAL || kind == Kind.CALM)) {
+            schedule.requireEnd(kind);
+        }
         long number = run.trace.note(kind, node == null ? Simulation.NOBODY : node.index, text);
         if (kind != Kind.FAULT || node == null) return;
         run.trace.recorder.changed(number, node.id, node.up ? node.node : null, node.diskInUse());

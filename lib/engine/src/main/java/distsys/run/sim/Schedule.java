@@ -131,7 +131,7 @@ final class Schedule implements EventQueue, Choices {
         Item item = switch (e.kind()) {
             case DELIVER, DROP -> message(e);
             case FIRE -> timer(e);
-            default -> fault(e);
+            default -> untilItHappens(e);
         };
         item.time = e.time();
         halt(e);
@@ -183,6 +183,24 @@ final class Schedule implements EventQueue, Choices {
                 .min(Comparator.comparingLong((Map.Entry<String, Timer> entry) -> entry.getValue().item.time)
                         .thenComparing(Map.Entry::getKey))
                 .map(entry -> timers.remove(entry.getKey())).orElse(null);
+    }
+
+    /** What is planned first for that instant may do nothing, as a crashed node's pause does. Then the step is taken again. */
+    private Item untilItHappens(Event e) {
+        ArrayDeque<Item> due = planned.get(e.time());
+        if (due == null || due.isEmpty()) return fault(e);
+        Item first = due.remove();
+        return Item.action(first.time, first.key, () -> {
+            long before = simulation.trace.recorder.count();
+            ((Runnable) first.what).run();
+            if (simulation.trace.recorder.count() == before) next--;
+        });
+    }
+
+    /** @throws IllegalArgumentException if the settings end a fault where the trace has something else */
+    void requireEnd(Kind kind) {
+        Event step = steps.get(next - 1);
+        if (step.kind() != kind) throw cannot(step, "the cluster's settings have other faults");
     }
 
     /** As planned; a crash that nobody planned, such as the explorer's, has no draws to keep. */

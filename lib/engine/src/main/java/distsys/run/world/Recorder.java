@@ -161,6 +161,11 @@ public final class Recorder {
         if (unknown != null) ContentMarks.requireKnown(unknown);
     }
 
+    /** How many events there have been, kept or not. */
+    public long count() {
+        return seq;
+    }
+
     /** When the last event happened, in nanoseconds; 0 if none did. */
     public long end() {
         return end;

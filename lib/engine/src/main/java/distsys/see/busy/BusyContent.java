@@ -26,7 +26,7 @@ public final class BusyContent {
     private static final int MOST = 80;
 
     private final Trace trace;
-    /** The events of the run that stop or slow down work, and those that end this. */
+    /** Without the pauses, during which a machine works on. */
     private final List<FaultInterval> faults;
     private final List<Use> uses;
     /** The author's words for kinds of work. */

@@ -13,19 +13,18 @@ import distsys.see.lanes.LaneChart.Tag;
 import distsys.see.lanes.LaneChart.Tear;
 import distsys.see.lanes.LaneChart.Weight;
 import distsys.see.text.Cut;
+import distsys.see.text.Down;
 import distsys.see.text.Words;
 import distsys.trace.Event;
-import distsys.trace.FaultInterval;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 
 /** Adds a run's crashes, pauses and partitions to a chart, so that all kinds of lanes agree. */
 public final class Troubles {
@@ -70,12 +69,10 @@ public final class Troubles {
 
     private void addOutages() {
         var since = new LinkedHashMap<NodeId, Event>();
-        Set<Event> endings = trace.faults().stream().map(FaultInterval::end)
-                .collect(Collectors.toSet());
+        Predicate<Event> isIdle = Down.idleResumes(trace);
         for (Event e : trace.events()) {
             boolean begins = e.kind() == Kind.CRASH || e.kind() == Kind.PAUSE;
-            boolean ends = e.kind() == Kind.RESTART
-                    || e.kind() == Kind.RESUME && endings.contains(e);
+            boolean ends = e.kind() == Kind.RESTART || e.kind() == Kind.RESUME && !isIdle.test(e);
             if (!begins && !ends || !nodes.contains(e.node())) continue;
             Event begin = since.remove(e.node());
             if (begin != null) addOutage(begin, at(e));

@@ -2,6 +2,7 @@ package distsys.see.timeline;
 
 import distsys.model.NodeId;
 import distsys.see.text.Cut;
+import distsys.see.text.Down;
 import distsys.see.text.Handlers;
 import distsys.see.text.Value;
 import distsys.see.view.Memory;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -77,6 +79,7 @@ final class Intervals {
         isByStep = trace.isExplored() || plan.parts().contains(LanePlan.Flag.BY_STEP);
         var nodes = new LinkedHashMap<NodeId, Known>();
         var unmarked = new ArrayList<>(plan.all(LanePlan.Marked.class).reversed());
+        Predicate<Event> isIdleResume = Down.idleResumes(trace);
         Set<Long> changesNetwork = Cut.of(trace).stream().flatMap(cut -> Stream.of(cut.cut(), cut.heal())).filter(Objects::nonNull)
                 .map(Event::seq).collect(Collectors.toSet());
         long now = 0;
@@ -85,7 +88,9 @@ final class Intervals {
             if (!isByStep) now = e.time();
             else if (!Handlers.EFFECTS.contains(e.kind()) && !isAtStart) now = e.seq();
             if (e.isMessage()) message(e, now);
-            if (e.kind().atNode() && e.node() != null) read(e, now, nodes.computeIfAbsent(e.node(), _ -> new Known()));
+            if (e.kind().atNode() && e.node() != null && !isIdleResume.test(e)) {
+                read(e, now, nodes.computeIfAbsent(e.node(), _ -> new Known()));
+            }
             if (e.kind() == Kind.FAIL) marks.add(new Mark(now, lane(e), e.node() + " fails", true));
             if (changesNetwork.contains(e.seq())) network.put(e, now);
             for (LanePlan.Marked marked : List.copyOf(unmarked)) {

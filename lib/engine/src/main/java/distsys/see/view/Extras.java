@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * What an author has added to a view that is not in its run.
  *
  * @param things     words that are drawn as aligned blocks
- * @param partitions each as a cut's payload: {@code A B / C}
+ * @param partitions tears that stop no arrow
  * @param isSketch   whether the run only exists to move its arrows, so that its times mean nothing
  */
 public record Extras(Hints hints, List<String> things, List<Sides> partitions,

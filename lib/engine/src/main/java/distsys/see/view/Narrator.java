@@ -158,7 +158,8 @@ final class Narrator {
 
     /** {@code A and B from C}, or {@code A to B} if the partition works one way. */
     static String sides(Sides partition) {
-        return String.join(partition.isOneWay() ? " to " : " from ", partition.groups().stream().map(Narrator::some).toList());
+        return String.join(partition.isOneWay() ? " to " : " from ", partition.groups().stream().filter(side -> !side.isEmpty())
+                .map(Narrator::some).toList());
     }
 
     /** The end of a sentence about a lost message. */
@@ -214,7 +215,7 @@ final class Narrator {
                     .replace(" it sends", " it could send");
             case RESTART -> "restarted";
             case PAUSE -> "was paused";
-            case RESUME -> "resumed";
+            case RESUME -> run.isIdleResume.test(e) ? "came to the end of a pause, which changed nothing" : "resumed";
             case FAIL -> "ended the run: " + Shorthand.cut(reason(e)).replaceFirst("\\.$", "");
             default -> "";
         };

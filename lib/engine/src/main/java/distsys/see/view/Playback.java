@@ -3,6 +3,7 @@ package distsys.see.view;
 import distsys.model.NodeId;
 import distsys.run.MessageName;
 import distsys.see.canvas.Palette;
+import distsys.see.text.Down;
 import distsys.see.text.Handlers;
 import distsys.see.text.Value;
 import distsys.see.text.Words;
@@ -21,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** A part of a trace, read as steps, flights and timers. It takes time linear in the events up to the end of that part. */
 final class Playback {
@@ -51,6 +53,7 @@ final class Playback {
     /** Whether it covers all events of the trace. */
     final boolean isWhole;
     final Map<NodeId, CardPlan> plans;
+    final Predicate<Event> isIdleResume;
 
     private final TraceDetails details;
     private final Map<NodeId, Memory> memories = new HashMap<>();
@@ -77,6 +80,7 @@ final class Playback {
         shown = trace.events().subList(begin, end);
         isWhole = begin == 0 && end == trace.events().size();
         details = TraceDetails.of(trace);
+        isIdleResume = Down.idleResumes(trace);
         comingCuts = trace.faults().stream().filter(fault -> fault.kind() == Kind.CUT).iterator();
         members = new Members(trace, details, description.places(), extras);
         plans = CardPlan.of(trace, members, description.cards());
@@ -141,6 +145,7 @@ final class Playback {
         Status status = switch (e.kind()) {
             case CRASH -> Status.CRASHED;
             case PAUSE -> Status.PAUSED;
+            case RESUME -> isIdleResume.test(e) ? old.status() : Status.UP;
             case DROP, FAULT, CALM, FAIL -> old.status();
             default -> Status.UP;
         };

@@ -24,7 +24,7 @@ final class Step {
     Face before, after;
     /** The field that holds the word on the card, if that word is data and not a state; otherwise empty. */
     String holder = "";
-    /** The payloads of the partitions that are in force after it. */
+    /** The partitions that are in force after it. */
     List<Sides> partitions = List.of();
     /** What the node wrote with {@code log}, or an empty string. */
     String quote = "";

@@ -120,7 +120,7 @@ final class StepText {
         };
         String verb = kind == Kind.HEAL ? "healed" : kind == Kind.RESTART ? "restarted" : "resumed";
         return run.steps.subList(Math.min(fault.index, end), end).stream()
-                .filter(one -> one.kind() == kind && Objects.equals(one.node(), fault.node()))
+                .filter(one -> one.kind() == kind && Objects.equals(one.node(), fault.node()) && !run.isIdleResume.test(one.event))
                 .filter(one -> kind != Kind.HEAL || !one.partitions.contains(Sides.of(fault.event)))
                 .findFirst().filter(one -> !story.contains(one))
                 .map(one -> " It " + verb + " at " + time(one.time) + ".").orElse("");

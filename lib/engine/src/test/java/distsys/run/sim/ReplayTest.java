@@ -83,8 +83,8 @@ class ReplayTest {
         List<Event> delivered = whole.keptOfKind(Kind.DELIVER);
         if (delivered.isEmpty()) return;
         int which = (int) (seed % delivered.size());
-        List<Long> delivered = ((ChosenLosses.Shrinking) base.network.chosenLosses).deliveredKeys();
-        Trace without = run(settings, new CalendarQueue(), Set.of(delivered.get(which))).trace();
+        List<Long> keys = ((ChosenLosses.Shrinking) base.network.chosenLosses).deliveredKeys();
+        Trace without = run(settings, new CalendarQueue(), Set.of(keys.get(which))).trace();
 
         Causality causality = Causality.of(whole);
         Event lost = delivered.get(which);
