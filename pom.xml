@@ -72,7 +72,7 @@
           <configuration>
             <forkCount>2</forkCount>  <!-- a JVM for each core, so none is left for a concurrent collector; test classes share no state -->
             <forkedProcessTimeoutInSeconds>${tests.seconds}</forkedProcessTimeoutInSeconds>
-            <argLine>-ea --add-opens java.base/java.util=ALL-UNNAMED -Djava.awt.headless=true -Xshare:auto -XX:+UseSerialGC -Xmn400m</argLine>
+            <argLine>-ea -Ddistsys.invariants=true --add-opens java.base/java.util=ALL-UNNAMED -Djava.awt.headless=true -Xshare:auto -XX:+UseSerialGC -Xmn400m</argLine>
             <environmentVariables><LC_ALL>C.UTF-8</LC_ALL></environmentVariables>  <!-- tests write files with accented names -->
           </configuration>
         </plugin>

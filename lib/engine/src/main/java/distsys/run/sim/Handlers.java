@@ -25,12 +25,12 @@ final class Handlers {
     private enum RunThread { MAY_MOVE, MUST_MOVE, STAYS }
 
     final StepBudget steps = new StepBudget();
-    final Confinement confinement = new Confinement();
     final ThreadWatch threads;
     /** See {@link Controls#excuse}. */
     Predicate<Throwable> isExcused = _ -> false;
 
     private final CurrentEvent event;
+    private final Confinement confinement;
     private final NodeTable<?> nodes;
     /** Null unless the debugger is replaying. */
     private final Tape tape;
@@ -42,8 +42,9 @@ final class Handlers {
     /** The node that has crashed inside the handler that is running; else null. */
     private SimNode crashed;
 
-    Handlers(CurrentEvent event, NodeTable<?> nodes, Tape tape, Failures failures,
-             Observers<?> observers) {
+    Handlers(CurrentEvent event, Confinement confinement, NodeTable<?> nodes, Tape tape,
+             Failures failures, Observers<?> observers) {
+        this.confinement = confinement;
         this.event = event;
         this.nodes = nodes;
         this.tape = tape;

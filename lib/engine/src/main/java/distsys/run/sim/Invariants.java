@@ -6,11 +6,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Checks the simulator itself, wherever Java's assertions are on: in all tests, and in notebooks.
- * It sees only the events that are recorded, so it shares no state with the code that it checks.
+ * Checks the simulator itself, in all our tests. It sees only the events that are recorded, so it
+ * shares no state with the code that it checks.
  */
 final class Invariants {
 
+    /** Not tied to Java's assertions: notebooks have those on, and would run a tenth slower. */
+    static final boolean ARE_ON = Boolean.getBoolean("distsys.invariants");
     /** Sends are remembered among this many events, which takes at most 128 KB. */
     private static final int REMEMBERED = 1 << 20;
 
@@ -23,14 +25,12 @@ final class Invariants {
     private long latest;
 
     /**
-     * Always true, so that it can follow {@code assert}.
-     *
      * @param number the event's, in the trace
      * @param cause  the number of the send, for a delivery or a loss
      * @param text   what is noted about a fault
      * @throws AssertionError if this event cannot follow the earlier ones
      */
-    boolean hold(long number, long time, Kind kind, int node, long cause, String text) {
+    void check(long number, long time, Kind kind, int node, long cause, String text) {
         require(time >= latest, number, "time goes back");
         latest = time;
         switch (kind) {
@@ -51,7 +51,6 @@ final class Invariants {
                     number, "a fault ends that is not in force");
             case SET, CANCEL, LOG, SYNC, FAIL, PAUSE, RESUME -> { }
         }
-        return true;
     }
 
     private void requireRunning(int node, long number) {

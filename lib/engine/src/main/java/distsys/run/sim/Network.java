@@ -62,10 +62,12 @@ final class Network {
         Said said = trace.sending(known, message, mayChange);
         long number = trace.record(Kind.SEND, from.index, sender, to, Event.NONE, said, message);
         sent++;
-        var item = new Item(Item.DELIVER, 0, to, from.index, sender, message, number, said, key);
+        long arrival = arrival(from, to, key, message);
+        var item = new Item(Item.DELIVER, arrival, to, from.index, sender, message, number, said,
+                key);
         item.open = mayChange;
-        if (links.isCalm() || links.near(from.index, to)) transmit(from, item);
-        else transmitUnreliably(from, item);
+        if (links.isCalm() || links.near(from.index, to)) enqueue(item);
+        else enqueueUnreliably(from, item);
     }
 
     /** See {@link Simulation#sendAs}. */
@@ -73,28 +75,38 @@ final class Network {
         Said said = trace.classOf(message).written(message, settings.strict());
         long number = trace.record(Kind.SEND, event.node, sender, to, Event.NONE, said, message);
         sent++;
-        transmit(nodes[sender], new Item(Item.DELIVER, 0, to, sender, sender, message, number,
-                said, event.nextKey()));
+        long key = event.nextKey();
+        enqueue(new Item(Item.DELIVER, arrival(nodes[sender], to, key, message), to, sender,
+                sender, message, number, said, key));
+    }
+
+    /** In nanoseconds. */
+    private long arrival(SimNode from, int to, long key, Object message) {
+        long leaves = Math.max(event.now, from.busyUntil);
+        long extra = speeds == Speeds.EQUAL ? 0 : from.slowBy() + nodes[to].slowBy();
+        return links.arrival(from.index, to, leaves, extra, key, message);
     }
 
     /** On a link that may lose or duplicate it. Apart from {@code send}, to keep that short. */
-    private void transmitUnreliably(SimNode from, Item item) {
+    private void enqueueUnreliably(SimNode from, Item item) {
         Loss loss = links.lossOnSending(from.index, item.node, item.key);
         if (loss != null) {
             item.way = Item.LOST;
             if (trace.recorder.looksAt(item.cause)) lostOnSending.put(item.cause, loss);
         }
-        // The copy comes first, so that a fault which picks the original does not mark both.
-        Item twin = links.doubles(item.key) ? item.copy(0, Purpose.TWIN.draw(item.key)) : null;
-        transmit(from, item);
-        if (twin != null) transmit(from, twin);
+        if (!links.doubles(item.key)) {
+            enqueue(item);
+            return;
+        }
+        // Copied first, so that a fault which picks out the original does not mark both.
+        long key = Purpose.TWIN.draw(item.key);
+        Item twin = item.copy(arrival(from, item.node, key, item.what), key);
+        enqueue(item);
+        enqueue(twin);
     }
 
     /** Even a lost message is queued, so that its loss has the time at which it would arrive. */
-    private void transmit(SimNode from, Item item) {
-        long leaves = Math.max(event.now, from.busyUntil);
-        long extra = speeds == Speeds.EQUAL ? 0 : from.slowBy() + nodes[item.node].slowBy();
-        item.time = links.arrival(from.index, item.node, leaves, extra, item.key, item.what);
+    private void enqueue(Item item) {
         if (chosenLosses.include(item)) item.way = Item.LOST;
         queue.add(item);
     }

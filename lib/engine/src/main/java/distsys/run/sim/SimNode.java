@@ -161,13 +161,13 @@ final class SimNode implements Context, Host {
     }
 
     private boolean admits(String call) {
-        return simulation.handlers.confinement.admits(this, call);
+        return simulation.confinement.admits(this, call);
     }
 
     @Override public void handOver(Thread thread, Runnable wait) {
         simulation.handlers.threads.handedOver(this, thread);
         admits("handOver(…)");
-        simulation.handlers.confinement.handOver(thread, wait);
+        simulation.confinement.handOver(thread, wait);
     }
 
     @Override public void after(Duration delay, Object msg) {

@@ -41,6 +41,7 @@ public final class Simulation<N extends Node<?>> {
 
     final Settings settings;
     final CurrentEvent event = new CurrentEvent();
+    final Confinement confinement = new Confinement();
     final EventQueue queue;
     /** Also the queue, if some fault picks out a single message; else null. */
     final Picks picks;
@@ -89,8 +90,8 @@ public final class Simulation<N extends Node<?>> {
         failures = new Failures(event, trace, nodes.all);
         observers = new Observers<>(wanted, settings.states(), nodes, event, trace.recorder,
                 failures);
-        handlers = new Handlers(event, nodes, trace.tape, failures, observers);
-        draws = event.draws(handlers.confinement, order instanceof Choices given ? given : null);
+        handlers = new Handlers(event, confinement, nodes, trace.tape, failures, observers);
+        draws = event.draws(confinement, order instanceof Choices given ? given : null);
         machines = new Machines(settings, event, queue, trace.recorder);
         timers = new TimerService(settings, event, queue, trace, machines);
         network = new Network(settings, links, ChosenLosses.of(settings.faults(), suppressed),
@@ -132,11 +133,11 @@ public final class Simulation<N extends Node<?>> {
 
     /** Runs to the end. */
     public Outcome<N> run() {
-        handlers.confinement.claim();
+        confinement.claim();
         try {
             return handlers.threads.during(() -> outcome(startNodesFrom(0)));
         } finally {
-            handlers.confinement.release();
+            confinement.release();
             for (SimNode each : nodes.all) {
                 if (each.node instanceof Script script) script.close();
             }
@@ -239,13 +240,13 @@ public final class Simulation<N extends Node<?>> {
     /** Whether a node has used another thread, or changed a static field. */
     private boolean hasEscaped() {
         handlers.steps.poll();
-        if (handlers.confinement.breach() != null) return true;
+        if (confinement.breach() != null) return true;
         // Reading the fields is slow, so it is done after 1, 2, 4, 8, … events.
         return (handled & handled - 1) == 0 && failures.checkStatics();
     }
 
     private Outcome<N> outcome(Ending ending) {
-        Confinement.Breach breach = handlers.confinement.breach();
+        Confinement.Breach breach = confinement.breach();
         if (breach != null) {
             failures.breached(breach);
         } else if (!failures.any() || failures.latest().cause() != null) {

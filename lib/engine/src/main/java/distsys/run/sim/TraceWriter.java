@@ -28,7 +28,7 @@ final class TraceWriter {
     private final Settings settings;
     private final CurrentEvent event;
     private final Said.Classes classes = new Said.Classes();
-    private final Invariants invariants = new Invariants();
+    private final Invariants invariants = Invariants.ARE_ON ? new Invariants() : null;
 
     TraceWriter(Settings settings, List<NodeId> ids, CurrentEvent event) {
         this.settings = settings;
@@ -76,7 +76,7 @@ final class TraceWriter {
             number = recorder.add(now, kind, node, from, to, cause, said.digested(),
                     said.isWhole() ? null : value, said.text());
         }
-        assert invariants.hold(number, now, kind, node, cause, null);
+        if (Invariants.ARE_ON) invariants.check(number, now, kind, node, cause, null);
         return number;
     }
 
@@ -85,7 +85,9 @@ final class TraceWriter {
         String text = recorder.keeps() ? timer.said.text() : null;
         long number = recorder.add(event.now, Kind.CANCEL, timer.node, NOBODY, NOBODY, timer.cause,
                 classes.of(timer.what).said.digested(), value, text);
-        assert invariants.hold(number, event.now, Kind.CANCEL, timer.node, timer.cause, null);
+        if (Invariants.ARE_ON) {
+            invariants.check(number, event.now, Kind.CANCEL, timer.node, timer.cause, null);
+        }
     }
 
     void log(SimNode node, String text) {
@@ -106,7 +108,7 @@ final class TraceWriter {
 
     private long add(Kind kind, int node, long cause, Object value, String text) {
         long number = recorder.add(event.now, kind, node, NOBODY, NOBODY, cause, value, text);
-        assert invariants.hold(number, event.now, kind, node, cause, text);
+        if (Invariants.ARE_ON) invariants.check(number, event.now, kind, node, cause, text);
         return number;
     }
 }
