@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.Cluster;
 import distsys.Depth;
+import distsys.Fixtures.Counting;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Fault;
@@ -70,6 +71,14 @@ class FaultIntervalsTest {
         var faulty = THREE.fault(new Fault.Pause(ms(5), ms(25), 0)).crash(0, ms(15))
                 .partition(ms(25), ms(45), 1);
         Trace trace = faulty.run().trace();
+        assertEquals(trace.digest(), faulty.replay(trace).trace().digest());
+    }
+
+    @Test void aReplayFollowsARunInWhichAFaultDuplicatedMessages() {
+        var faulty = cluster(2, Counting::new).fault(new Fault.Weather(ms(0), ms(50), 0, 1, ms(0)))
+                .fault(new Fault.Join(ms(1), 0));
+        Trace trace = faulty.run().trace();
+        assertTrue(trace.ofKind(Kind.DELIVER).size() > trace.ofKind(Kind.SEND).size());
         assertEquals(trace.digest(), faulty.replay(trace).trace().digest());
     }
 

@@ -117,7 +117,11 @@ final class Schedule implements EventQueue, Choices {
     @Override public void add(Item item) {
         List<NodeId> ids = simulation.nodes.ids;
         switch (item.kind) {
-            case Item.DELIVER -> sent.computeIfAbsent(ids.get(item.sender) + ">" + ids.get(item.node), k -> new ArrayList<>()).add(item);
+            case Item.DELIVER -> {
+                List<Item> ofLink = sent.computeIfAbsent(ids.get(item.sender) + ">" + ids.get(item.node), k -> new ArrayList<>());
+                // A fault of the plan may duplicate it again, but the trace says which copies arrive.
+                if (ofLink.isEmpty() || ofLink.getLast().cause != item.cause) ofLink.add(item);
+            }
             case Item.FIRE -> {
                 String text = Canon.text(item.what);
                 timers.put(ids.get(item.node) + " " + text, new Timer(item, ContentMarks.mayBeIn(text) ? unmarked(item.what) : text));
