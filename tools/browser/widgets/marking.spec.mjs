@@ -123,7 +123,7 @@ test('a mark can be changed back, and tabs share their marks', async ({ context 
     regrade('--marks', file, '--mark', 'bob/15-reading=4: Given there.');
     expect(gradebook()).toEqual([`"'=ann",3,3,`, 'bob,4,4,"15-reading: Given there."', 'cyd,2,2,']);
     handIn('cyd', 'A new answer');
-    regrade();
+    expect(regrade).toThrow(/cyd's answer to 15-reading has changed since it was marked/);
     await second.reload();
     for (const page of [first, second]) {
       await expect(page.getByText('A new answer')).toBeVisible();
