@@ -2,10 +2,12 @@ package distsys.classroom.intake;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import distsys.classroom.files.Console;
+import distsys.classroom.files.Digest;
 import distsys.classroom.files.WrongUse;
 import distsys.classroom.results.Store;
 import distsys.classroom.roster.ClassList;
 import distsys.classroom.roster.Student;
+import distsys.classroom.uploads.Stamp;
 import distsys.classroom.uploads.Stamp.Source;
 import distsys.classroom.week.Week;
 import distsys.classroom.week.Week.Setting;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The order in which a week's downloads were graded. An older one would take back late work, or
@@ -59,16 +62,21 @@ final class DownloadOrder {
     }
 
     /** A new download has neither the mailed work nor the repairs that were put into the last. */
-    void see(List<StudentWork> all, ClassList students) {
+    void seeSubmissions(List<StudentWork> all, ClassList students) {
+        // What the platform has delivered, whatever the list and the settings say.
+        var delivered = new TreeSet<String>();
         var reverted = new ArrayList<String>();
         for (StudentWork work : all) {
             StudentWork own = work.fromPlatform();
             if (own.stamps().findAny().isEmpty()) continue;
-            String files = "files of " + HandInTimes.owner(work.student()), digest = own.digest();
+            String owner = HandInTimes.owner(work.student()), digest = own.digest();
+            delivered.add(owner + digest + own.stamps().map(Stamp::source).distinct().toList());
+            String files = "files of " + owner;
             if (!isAsBefore(files, digest) && wasReplaced(files, digest)) {
                 reverted.add(work.student().name());
             }
         }
+        see(Setting.SUBMISSIONS, Digest.of(String.join("", delivered)));
         List<Student> mailed = all.stream().filter(work -> work.has(Source.ADDED))
                 .map(StudentWork::student).toList();
         List<String> withoutMail = seen.getOrDefault(MAILED, List.of()).stream()

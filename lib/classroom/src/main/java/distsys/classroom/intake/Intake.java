@@ -15,7 +15,6 @@ import distsys.classroom.roster.Roster;
 import distsys.classroom.roster.Student;
 import distsys.classroom.roster.Worksheet;
 import distsys.classroom.uploads.Inbox;
-import distsys.classroom.uploads.Stamp;
 import distsys.classroom.uploads.Submission;
 import distsys.classroom.uploads.UnreadFile;
 import distsys.classroom.week.Catalogue;
@@ -90,10 +89,7 @@ public final class Intake {
         var handIns = new HandIns(inbox, this.week.exercises());
         List<StudentWork> all = byStudent(handIns);
         downloads = new DownloadOrder(store, week, saved);
-        if (inbox.layout().isPlatform()) {
-            downloads.see(Setting.SUBMISSIONS, digest(all));
-            downloads.see(all, students);
-        }
+        if (inbox.layout().isPlatform()) downloads.seeSubmissions(all, students);
         if (roster != null && roster.kind() != Roster.Kind.LIST) {
             downloads.see(Setting.STUDENTS, Digest.of(list));
         }
@@ -219,15 +215,6 @@ public final class Intake {
         return students.students().stream().map(student -> new StudentWork(student,
                 own(student, files), own(student, attempts), own(student, unread), Map.of()))
                 .toList();
-    }
-
-    /** Of what the platform has delivered, whatever the list and the settings say. */
-    private static String digest(List<StudentWork> all) {
-        return Digest.of(all.stream().map(StudentWork::fromPlatform)
-                .filter(own -> own.stamps().findAny().isPresent())
-                .map(own -> HandInTimes.owner(own.student()) + own.digest()
-                        + own.stamps().map(Stamp::source).distinct().toList())
-                .distinct().sorted().collect(Collectors.joining()));
     }
 
     private static <T> List<T> own(Student student, Map<String, List<T>> byOwner) {
