@@ -7,18 +7,24 @@ export class Ledger {
   /** By name, the last cell that has declared it, and the last that has declared or changed it. */
   declarers = new Map();
   writers = new Map();
+  /** By variable, the cells that have assigned it since it was declared, each with its source at that time. */
+  assigners = new Map();
   /** The cell that was started last. */
   latest = null;
 
   /** Notes that a cell starts. Call the result if it succeeds. */
   begin(cell, analysis) {
-    const { source, reads, writes } = analysis.get(cell);
+    const { source, reads, writes, assigns } = analysis.get(cell);
     const inputs = new Map([...reads].map(([name, writer]) => [name, this.runs.get(writer)]));
     const declarations = new Map([...reads.keys()].map(name => [name, this.runs.get(this.declarers.get(name))]));
     this.runs.delete(cell);
     this.latest = cell;
     for (const name of writes) this.writers.set(name, cell);
-    for (const name of parse(source).names) this.declarers.set(name, cell);
+    for (const name of assigns) this.assigners.set(name, new Map(this.assigners.get(name)).set(cell, source));
+    for (const name of parse(source).names) {
+      this.declarers.set(name, cell);
+      this.assigners.delete(name);
+    }
     return () => this.runs.set(cell, { source, inputs, declarations });
   }
 
@@ -31,6 +37,14 @@ export class Ledger {
   forgetLeftovers(names, analysis) {
     for (const [cell, { source }] of this.runs) {
       if (analysis.get(cell)?.source !== source && parse(source).names.some(name => names.includes(name))) this.runs.delete(cell);
+    }
+  }
+
+  /** If `target` needs a variable whose value comes from an assignment that no cell has any more, its declaration must run again. */
+  forgetDeletedAssignments(target, analysis) {
+    for (const [name, cells] of this.assigners) {
+      const isUsed = analysis.get(target).plan.some(cell => analysis.get(cell).reads.has(name));
+      if (isUsed && [...cells].some(([cell, source]) => analysis.get(cell)?.source !== source)) this.runs.delete(this.declarers.get(name));
     }
   }
 

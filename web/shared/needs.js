@@ -80,9 +80,14 @@ class Scope {
 
   hasCode(name) { return this.names.get(name)?.signatures?.length > 0; }
 
+  /** The names that a snippet may assign, itself or through the code that it has `reached`. */
+  assignedBy(snippet, reached) {
+    return new Set([snippet, ...reached.map(name => this.names.get(name))].flatMap(one => one.assigns));
+  }
+
   /** Takes in a statement, an expression or a variable's declaration. Returns the names that it may change. */
   execute(snippet, reached) {
-    const assigned = new Set([snippet, ...reached.map(name => this.names.get(name))].flatMap(one => one.assigns));
+    const assigned = this.assignedBy(snippet, reached);
     const mayChange = { object: true, array: assigned.has(ELEMENTS), result: assigned.has(PARTS) };
     const changed = reached.filter(name => {
       const entry = this.names.get(name);
@@ -110,13 +115,15 @@ class Scope {
 }
 
 function effectsOf(cell, scope) {
-  const reads = new Map(), writes = new Set();
+  const reads = new Map(), writes = new Set(), assigns = new Set();
   for (const parsed of parse(cell.source).snippets) {
     const snippet = scope.resolve(parsed);
     const overloads = [...snippet.declares.filter(name => scope.outlives(name, snippet.signature)),
       ...snippet.sets.filter(name => scope.hasCode(name))];
     const reached = scope.reachableFrom([...snippet.uses, ...overloads]);
     for (const name of reached) if (!writes.has(name) && !cell.ownVariables?.includes(name)) reads.set(name, scope.names.get(name).writer);
+    const isStatement = !snippet.declares.length && !parse(cell.source).isGuessed;
+    for (const name of isStatement ? scope.assignedBy(snippet, reached) : []) if (reached.includes(name)) assigns.add(name);
     const changed = snippet.declares.length ? scope.declare(snippet) : scope.execute(snippet, reached);
     // The lesson was written without the cells that a learner adds. Such a cell is needed for what it names, not for what it may do.
     const isNamed = name => [...snippet.declares, ...snippet.sets].includes(name)
@@ -127,23 +134,23 @@ function effectsOf(cell, scope) {
     }
   }
   if (cell.isSetup) writes.add(OUTSIDE);
-  return { reads, writes };
+  return { reads, writes, assigns };
 }
 
 /**
- * A map from each cell to its `source`; the names that it `writes`; those that it `reads`, each with the cell that wrote it last;
- * and its `plan`: the cells that it needs, in their order, and then itself. A cell also needs its `declarations`, if it has such a cell.
- * That one lists the other's variables as its `ownVariables`, and needs no earlier ones of those names.
+ * A map from each cell to its `source`; the names that it `writes`; the variables that it `assigns`; the names that it `reads`, each with
+ * the cell that wrote it last; and its `plan`: the cells that it needs, in their order, and then itself. A cell also needs its
+ * `declarations`, if it has such a cell. That one lists the other's variables as its `ownVariables`, and needs no earlier ones of those names.
  */
 export function analyze(cells) {
   const scope = new Scope(), found = new Map();
   let outside = null;
   for (const cell of cells) {
-    const { reads, writes } = effectsOf(cell, scope);
+    const { reads, writes, assigns } = effectsOf(cell, scope);
     if (outside) reads.set(OUTSIDE, outside);  // any cell may depend on it
     if (writes.has(OUTSIDE)) outside = cell;
     const needs = new Set([...new Set(reads.values()), cell.declarations ?? []].flat().flatMap(writer => found.get(writer).plan));
-    found.set(cell, { source: cell.source, reads, writes, plan: [...cells.filter(one => needs.has(one)), cell] });
+    found.set(cell, { source: cell.source, reads, writes, assigns, plan: [...cells.filter(one => needs.has(one)), cell] });
   }
   return found;
 }

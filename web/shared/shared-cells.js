@@ -4,6 +4,8 @@ import { says, text } from './cell-text.js';
 const ids = new WeakMap();
 /** By notebook and a cell's id, the steps of this tab's undo history that added or moved it. */
 const steps = new WeakMap();
+/** By cell, what it said when it was added. */
+const firstTexts = new WeakMap();
 
 /** A step is recorded right after its change: https://docs.yjs.dev/api/undo-manager */
 function watch(shared) {
@@ -13,11 +15,39 @@ function watch(shared) {
   shared.changed.connect((_, { cellsChange }) => {
     if (!cellsChange) return;
     added = cellsChange.flatMap(({ insert }) => insert ?? []);
+    for (const cell of added) firstTexts.set(cell, cell.getSource());
     queueMicrotask(() => { added = []; });
   });
   const note = ({ stackItem }) =>
     added.forEach(({ id }) => byId.set(id, new Set(byId.get(id)).add(stackItem)));
   for (const type of ['stack-item-added', 'stack-item-updated']) shared.undoManager.on(type, note);
+  for (const name of ['undo', 'redo']) {
+    const step = shared[name].bind(shared);
+    shared[name] = () => keepingText(shared, step);
+  }
+}
+
+/**
+ * Moving, splitting or merging cells replaces them with copies (`moveCells` in src/ynotebook.ts of
+ * @jupyter/ydoc), so taking that step back would drop whatever has been typed in the copies since.
+ */
+function keepingText(shared, step) {
+  const before = new Map(shared.cells.map(cell => [cell, cell.toJSON()]));
+  step();
+  const restored = shared.cells.filter(cell => !before.has(cell));
+  if (!restored.length) return;
+  for (const [cell, { id, cell_type, source }] of before) {
+    const first = firstTexts.get(cell) ?? source;
+    if (shared.cells.includes(cell) || source === first) continue;
+    const original = restored.find(one => one.id === id && [first, source].includes(one.getSource()));
+    if (original) {
+      quietly(shared, () => showSource(original, source));
+      firstTexts.set(original, source);
+    } else {
+      const below = shared.cells.indexOf(restored.at(-1)) + 1;
+      quietly(shared, () => shared.insertCell(below, { cell_type, source }));
+    }
+  }
 }
 
 /** Taking such a step back would remove the cell, and another tab's text with it. */

@@ -95,6 +95,36 @@ test('own statements run only when asked, but own code is used', async ({ page, 
   });
 });
 
+test('a deleted assignment counts for neither a figure nor a check', async ({ page, lab }) => {
+  const given = cellsOf(['int size = 3;', '"figure " + size'], 'given');
+  const own = cellsOf(['size = 4;',
+    'class MyCount implements MessageCount { public int perAddition() { return size; } }',
+    'grade("00-first-cell", MyCount.class)'], 'own');
+  const cells = [lesson.cells[1], given[0], own[0], given[1], ...own.slice(1)];
+  lab.write(PATH, { ...lesson, cells });
+  await lab.addToLesson(given);
+  await lab.open(PATH);
+  await page.getByLabel('Show all cells').check();
+  const [scratch, figure, check] = [2, 3, 5].map((at) => notebookCell(page, at));
+  await run(scratch);
+  await run(figure);
+  await expect(outputOf(figure)).toContainText('figure 4');
+  await write(scratch, '"own " + size');
+  await run(scratch);
+  await expect(outputOf(scratch), 'as in plain Jupyter').toContainText('own 4');
+  await run(figure);
+  await expect(outputOf(figure)).toContainText('figure 3');
+
+  await write(scratch, 'size++;');
+  await run(scratch);
+  await run(check);
+  await expect(outputOf(check)).toContainText('1 of 1 point');
+  await scratch.focus();
+  await page.keyboard.type('dd');
+  await run(notebookCell(page, 4));
+  await expect(outputOf(notebookCell(page, 4))).toContainText('0 of 1 point');
+});
+
 test('a stopped cell stays stopped after a reload', async ({ page, lab }) => {
   const given = cellsOf(['int stuck = 0; System.out.println("looping"); while (true) {}',
     'stuck + 41'], 'given');
@@ -247,6 +277,33 @@ test('another tab’s changes take neither the cursor nor the undo key', async (
     await expect(page.locator('.jp-Cell')).toHaveCount(6);
     await expect(sources.getByText('// ours')).toBeVisible();
   });
+});
+
+test('undoing a move or a merge keeps what has been typed since', async ({ page, lab }) => {
+  lab.write(PATH, { ...lesson, cells: [lesson.cells[1], ...cellsOf(['// 1', '// 2'], 'own')] });
+  await lab.showWithoutKernel(PATH);
+  const sources = page.locator('.jp-Cell .cm-content', { hasText: /^\/\// });
+  async function typeAndUndo(cell, typed) {
+    await cell.locator('.cm-content').press('ControlOrMeta+End');
+    await page.keyboard.type(typed);
+    await page.keyboard.press('Escape');
+    await expect(cell).toBeFocused();
+    await page.keyboard.press('z');
+  }
+  await notebookCell(page, 1).focus();
+  await page.keyboard.press('Control+Shift+ArrowDown');
+  await expect(sources).toHaveText(['// 2', '// 1']);
+  await typeAndUndo(notebookCell(page, 2), '!');
+  await expect(sources).toHaveText(['// 1!', '// 2']);
+  await notebookCell(page, 1).focus();
+  await page.keyboard.press('Shift+Z');
+  await expect(sources).toHaveText(['// 2', '// 1!']);
+
+  await notebookCell(page, 1).focus();
+  await page.keyboard.press('Shift+M');
+  await expect(sources).toHaveCount(1);
+  await typeAndUndo(notebookCell(page, 1), '?');
+  await expect(sources).toHaveText(['// 2', '// 1!', /^\/\/ 2.*1!\?$/]);
 });
 
 test('undo spares a restored cell in which another tab has typed', async ({ page, lab }) => {

@@ -81,6 +81,7 @@ class Prerequisites {
   async inspect(widget) {
     const cell = await this.plan(widget);
     if (!cell) return { needed: [], isFresh: false };
+    this.sent.ledger.forgetDeletedAssignments(cell, this.analysis);
     const own = [cell.declarations ?? [], cell].flat(), needed = new Set(this.analysis.get(cell).plan.map((one) => one.widget));
     return {
       needed: [...needed].filter((one) => one !== widget), names: own.flatMap((one) => one.parsed.names),
@@ -122,6 +123,7 @@ class Prerequisites {
       note.addClass('distsys-held');
       throw this.dropWaiting(widget);
     }
+    if (isOurs) this.sent.ledger.forgetDeletedAssignments(target, this.analysis);
     const sent = [], replies = [], isHeld = (cell) => this.isHeld(cell) && !agreed.includes(cell);
     const isPassedOver = (cell) => isHidden(cell.widget) && !CHECK.test(cell.source) && !this.mayAsk(cell) && !sent.includes(cell)
       && !this.isSkipped(cell) && !ROOM.test(cell.source) && ![cell, ...this.missing(cell)].some(isHeld);
