@@ -49,7 +49,8 @@ def parser() -> argparse.ArgumentParser:
                       help="a later deadline for one student; STUDENT/15-lock=TIME for one exercise. Late days count from it, and it "
                            "never makes a deadline earlier. May be repeated; none removes it")
     week.add_argument("--handed-in", metavar="STUDENT=TIME", action="append",
-                      help="when a student really handed in, such as by mail or late on Canvas. May be repeated; none removes it")
+                      help="when a student really handed in, such as by mail or late on Canvas; STUDENT/15-lock=TIME for one "
+                           "exercise. May be repeated; none removes it")
     week.add_argument("--late", metavar="PERCENT", help="what each day late, or part of one, takes off an exercise's maximum (10)")
     week.add_argument("--late-days", metavar="DAYS",
                       help="free late days for each student, for all exercises together; they go where they save most (0)")

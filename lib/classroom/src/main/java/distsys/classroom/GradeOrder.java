@@ -162,8 +162,7 @@ record GradeOrder(Path out, Week week, Week saved, String found, long cohort, in
         if (table != null && equals > 0) {
             week.set(table, value.substring(0, equals), value.substring(equals + 1));
         } else if (table != null && table != Week.Table.DEADLINES) {
-            String forms = table == Week.Table.EXTENSIONS ? "STUDENT=TIME or STUDENT/EXERCISE=TIME" : "STUDENT=TIME";
-            throw new IllegalArgumentException(key + " is " + forms + ", not " + value);
+            throw new IllegalArgumentException(key + " is STUDENT=TIME or STUDENT/EXERCISE=TIME, not " + value);
         } else if (Setting.withKey(key) != null) {
             week.set(Setting.withKey(key), value);
         } else {

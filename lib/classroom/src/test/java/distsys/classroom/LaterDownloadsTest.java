@@ -10,6 +10,8 @@ import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("A time or a mark counts only for the files that it was given for")
 class LaterDownloadsTest extends QuickWeek {
@@ -280,15 +282,53 @@ class LaterDownloadsTest extends QuickWeek {
         assertEquals("13", totals().get("Ann"));
     }
 
-    @Test void aTimeThatComesBeforeItsDownloadDoesNotEraseTheEarlierOne() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"2026-12-20T20:00Z", "2026-12-23T09:00Z"})
+    void aTimeThatMayHaveComeBeforeItsDownloadIsAskedAbout(String early) throws Exception {
         annHandsIn("_LATE", Map.of(CLOCK, 2, LOCK, 5));
         canvas(1);
         grade(0, "--handed-in", "Ann=2026-12-18T20:00Z");
-        grade(0, "--handed-in", "Ann=2026-12-20T20:00Z");
+        grade(0, "--handed-in", "Ann=" + early);
         annHandsIn("_LATE", Map.of(CLOCK, 10, LOCK, 5));
         assertLacks(grade(1, "--canvas-late", "1"), "--canvas-late 1");
-        grade(0, "--handed-in", "Ann=2026-12-20T20:01Z");
+        assertHas(grade(1, "--handed-in", "Ann=2026-12-20T20:01Z"), "STUDENT/ID=");
+        assertEquals("time unknown", totals().get("Ann"));
+        assertLacks(read("canvas.csv"), "Ann");
+        grade(0, "--handed-in", "Ann/" + LOCK + "=2026-12-18T20:00Z");
         assertEquals("11", totals().get("Ann"));
+    }
+
+    @Test void anEarlierTimeHoldsWhateverComesLater() throws Exception {
+        annHandsIn("_LATE", Map.of(CLOCK, 2, LOCK, 5));
+        canvas(1);
+        grade(0, "--handed-in", "Ann=2026-12-28T20:00Z");
+        grade(0, "--handed-in", "Ann=2026-12-18T20:00Z");
+        annHandsIn("_LATE", Map.of(CLOCK, 10, LOCK, 5));
+        grade(0, "--handed-in", "Ann=2026-12-20T20:00Z");
+        assertEquals("11", totals().get("Ann"));
+    }
+
+    @Test void eachExerciseMayHaveATimeOfItsOwn() throws Exception {
+        annHandsIn("_LATE", Map.of(CLOCK, 10, LOCK, 10));
+        canvas(1);
+        grade(1, "--handed-in", "Ann/" + CLOCK + "=2026-12-23T12:00Z");
+        grade(0, "--handed-in", "Ann=2026-12-19T12:00Z");
+        assertEquals("14", totals().get("Ann"));
+        assertHas(grade(0, "--handed-in", "ann_11/" + CLOCK + "=2026-12-20T12:00Z"), "instead of");
+        assertEquals("17", totals().get("Ann"));
+        assertHas(grade(64, "--handed-in", "Ann/15-lok=2026-12-20"), LOCK);
+        grade(0, "--handed-in", "ann_11/" + CLOCK + "=none");
+        assertEquals("18", totals().get("Ann"));
+    }
+
+    @Test void theSameTimeReachesNewFilesIfItNamesTheirExercise() throws Exception {
+        annHandsIn("", Map.of(CLOCK, 2, LOCK, 5));
+        canvas(0);
+        grade(0, "--handed-in", "Ann=2026-12-20T12:00Z");
+        annHandsIn("_LATE", Map.of(CLOCK, 10, LOCK, 5));
+        assertHas(grade(1), "Ann/ID=TIME");
+        grade(0, "--handed-in", "Ann/" + CLOCK + "=2026-12-20T12:00Z");
+        assertEquals("13", totals().get("Ann"));
     }
 
     @Test void aMailAndALateUploadThatComeTogetherHaveATimeEach() throws Exception {

@@ -6,7 +6,7 @@ import distsys.classroom.roster.Student;
 import distsys.classroom.roster.Worksheet;
 import distsys.classroom.roster.Worksheet.Column;
 import distsys.classroom.week.Deadlines;
-import distsys.classroom.week.Extension;
+import distsys.classroom.week.Target;
 import distsys.classroom.week.Times;
 import distsys.classroom.week.Week;
 import distsys.classroom.week.Week.Setting;
@@ -40,9 +40,9 @@ public final class Extensions {
         this.week = week;
         deadlines = week.deadlines();
         week.table(Week.Table.EXTENSIONS).forEach((who, time) -> {
-            Extension extension = Extension.of(who);
-            for (Student student : students.find(extension.student(), "--extension").students()) {
-                given.computeIfAbsent(student, _ -> new HashMap<>()).merge(extension.exercise(),
+            Target target = Target.of(who);
+            for (Student student : students.find(target.student(), "--extension").students()) {
+                given.computeIfAbsent(student, _ -> new HashMap<>()).merge(target.exercise(),
                         Times.deadline(time, week.zone()), Extensions::later);
             }
         });

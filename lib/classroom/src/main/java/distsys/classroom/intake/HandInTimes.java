@@ -3,6 +3,8 @@ package distsys.classroom.intake;
 import distsys.classroom.files.Console;
 import distsys.classroom.files.Csv.Row;
 import distsys.classroom.files.WrongUse;
+import distsys.classroom.intake.GivenTimes.Given;
+import distsys.classroom.intake.GivenTimes.Tie;
 import distsys.classroom.intake.UploadHistory.Sighting;
 import distsys.classroom.marks.HandInTime;
 import distsys.classroom.marks.LatePolicy;
@@ -15,6 +17,7 @@ import distsys.classroom.roster.Worksheet.Column;
 import distsys.classroom.uploads.Stamp;
 import distsys.classroom.uploads.Stamp.Source;
 import distsys.classroom.week.Deadlines;
+import distsys.classroom.week.Target;
 import distsys.classroom.week.Times;
 import distsys.classroom.week.Week;
 import distsys.classroom.week.Week.Setting;
@@ -31,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
@@ -42,7 +46,8 @@ public final class HandInTimes {
 
     /** Why a time is not exact. */
     public enum Doubt {
-        CANVAS_LATE, LATE_AGAIN, ADDED, MOVED, NOT_IN_WORKSHEET, CONTRADICTED, UNNAMED_ZONE
+        CANVAS_LATE, LATE_AGAIN, GIVEN_EARLY, ADDED, MOVED, NOT_IN_WORKSHEET, CONTRADICTED,
+        UNNAMED_ZONE
     }
 
     /**
@@ -83,8 +88,8 @@ public final class HandInTimes {
     private final int column;
     /** The deadline's, if the instructor may have meant it for the list too; else the week's. */
     private final ZoneId otherZone;
-    /** As {@code --handed-in} has them. */
-    private final Map<Student, String> given = new HashMap<>();
+    /** As {@code --handed-in} has them: by student, and by exercise or else "" for all. */
+    private final Map<Student, TreeMap<String, String>> given = new HashMap<>();
     private final Map<Student, Instant> listed = new HashMap<>();
     private final Map<Student, Doubt> doubts = new HashMap<>();
     private final Set<String> notes = new LinkedHashSet<>();
@@ -102,8 +107,12 @@ public final class HandInTimes {
                         IntStream.of(Column.HANDED_IN.in(roster.titles())),
                         TITLES.stream().mapToInt(roster::column))
                 .filter(i -> i >= 0).findFirst().orElse(-1);
-        week.table(Week.Table.HANDED_IN).forEach((name, time) -> students.find(name, "--handed-in")
-                .students().forEach(student -> given.put(student, time)));
+        week.table(Week.Table.HANDED_IN).forEach((who, time) -> {
+            Target target = Target.of(who);
+            for (Student student : students.find(target.student(), "--handed-in").students()) {
+                given.computeIfAbsent(student, _ -> new TreeMap<>()).put(target.exercise(), time);
+            }
+        });
         students.students().forEach(this::readListed);
         String due = week.get(Setting.DUE);
         boolean isOpen = week.get(Setting.TIME_ZONE) == null && column >= 0 && due != null;
@@ -119,8 +128,12 @@ public final class HandInTimes {
         try {
             if (!isBlank(cell)) listed.put(student, read(cell, student.row(), week.zone()));
         } catch (IllegalArgumentException unclear) {
-            if (deadlines.exist() && !given.containsKey(student)) throw unclear;
+            if (deadlines.exist() && !isGivenForAll(student)) throw unclear;
         }
+    }
+
+    private boolean isGivenForAll(Student student) {
+        return given.containsKey(student) && given.get(student).containsKey("");
     }
 
     static boolean isBlank(String cell) {
@@ -154,7 +167,7 @@ public final class HandInTimes {
             FileTimes.newerThanListed(inMoodle, listed, Collections.min(deadlines.all()))
                     .forEach(student -> outdated.putIfAbsent(student, NEWER));
         }
-        all.forEach(this::tieGivenTime);
+        all.forEach(this::tieGivenTimes);
         if (!deadlines.exist()) return;
         if (!inMoodle.isEmpty() && column < 0 && given.isEmpty()) {
             throw WrongUse.because("Moodle's download does not say who was late; add --students "
@@ -163,7 +176,7 @@ public final class HandInTimes {
         requireFreshWorksheet(inMoodle, CHANGED);
         requireFreshWorksheet(inMoodle, NEWER);
         FileTimes.requireOwn(all.stream().filter(work -> !isListed(work.student())
-                && !given.containsKey(work.student())).toList(), Collections.min(deadlines.all()));
+                && !isGivenForAll(work.student())).toList(), Collections.min(deadlines.all()));
     }
 
     private void remember(StudentWork work) {
@@ -183,38 +196,54 @@ public final class HandInTimes {
                 .findFirst().orElse(student.uploads().getFirst());
     }
 
-    private void tieGivenTime(StudentWork work) {
+    private void tieGivenTimes(StudentWork work) {
         Student student = work.student();
-        String time = given.get(student), option = "--handed-in \"" + student.name() + "=";
-        if (!givenTimes.tie(work, time, answer -> needsTime(student, answer),
-                answer -> history.isInOtherVersion(owner(student), answer.content()))) {
-            notes.add(time + " counts only for those files of " + student.name() + " that you "
-                    + "first gave it for. If others need a time, it must differ, if only by a "
-                    + "minute.");
-        } else if (time != null && isListed(student) && !work.has(Source.ADDED)
-                && work.has(Source.MOODLE)
-                && Times.at(time, week.zone()).isBefore(listed.get(student))) {
-            notes.add("the worksheet has a later time for " + student.name() + " than the one that "
-                    + "you gave; to use " + local(listed.get(student)) + ", add " + option
-                    + "none\".");
-        }
-        givenTimes.newFor(student).ifPresent(tied -> tellAbout(work, tied));
+        TreeMap<String, String> times = given.getOrDefault(student, new TreeMap<>());
+        givenTimes.see(work, times.keySet());
+        // Single exercises come first, so that a time for all goes to the rest.
+        times.descendingMap().forEach((exercise, time) -> {
+            String who = new Target(student.name(), exercise).who();
+            switch (givenTimes.tie(work, exercise, time, answer -> needsTime(student, answer),
+                    answer -> history.isInOtherVersion(owner(student), answer.content()))) {
+                case Tie.Taken() -> notes.add(time + " counts only for those files of "
+                        + student.name() + " that you first gave it for. If others need a time, it "
+                        + "must differ, if only by a minute" + (exercise.isEmpty()
+                                ? ", or name their exercise: --handed-in \"" + who + "/ID=TIME\"."
+                                : "."));
+                case Tie.New(Given tied) -> {
+                    warnOfLaterTime(work, who, time);
+                    tellAbout(work, who, tied);
+                }
+                case Tie.Unchanged() -> warnOfLaterTime(work, who, time);
+            }
+        });
     }
 
-    /** The option names only the student, so the instructor must see where the time has gone. */
-    private void tellAbout(StudentWork work, GivenTimes.Given time) {
+    private void warnOfLaterTime(StudentWork work, String who, String time) {
+        Student student = work.student();
+        if (isListed(student) && !work.has(Source.ADDED) && work.has(Source.MOODLE)
+                && Times.at(time, week.zone()).isBefore(listed.get(student))) {
+            notes.add("the worksheet has a later time for " + student.name() + " than the one that "
+                    + "you gave; to use " + local(listed.get(student)) + ", add --handed-in \""
+                    + who + "=none\".");
+        }
+    }
+
+    /** The option names no file, so the instructor must see where the time has gone. */
+    private void tellAbout(StudentWork work, String who, Given time) {
         List<String> ids = work.answers().stream()
-                .filter(answer -> time.answers().contains(answer.key())).map(Answer::exercise)
+                .filter(answer -> givenTimes.isFrom(time, work.student(), answer))
+                .map(Answer::exercise)
                 .filter(id -> week.exercises().isEmpty() || week.exercises().contains(id))
                 .distinct().toList();
         if (ids.isEmpty()) return;
         notes.add(time.time() + " is now the time of " + work.student().name() + "'s "
                 + (time.ofMail() ? "mailed " : work.has(Source.ADDED) ? "uploaded " : "")
                 + String.join(" and ", ids)
-                + (time.replaced().isEmpty() ? "" : ", instead of " + time.replaced())
-                + ". If you meant other files, add --handed-in \"" + work.student().name()
-                + "=none\" and start again, or spare one exercise with --extension \""
-                + work.student().name() + "/ID=TIME\".");
+                + (time.replaced().isEmpty() ? "" : ", instead of " + time.replaced().getLast())
+                + ". If you meant other files, add --handed-in \"" + who + "=none\" and start again"
+                + (time.namesExercise() ? "."
+                        : ", or name the exercise: --handed-in \"" + who + "/ID=TIME\"."));
     }
 
     private boolean needsTime(Student student, Answer answer) {
@@ -223,7 +252,7 @@ public final class HandInTimes {
 
     /** Whether {@code --canvas-late} applies: not to someone whose time was once looked up. */
     private boolean hasUsualLateness(Student student, Answer answer, Known known) {
-        return known.doubt() == Doubt.CANVAS_LATE && !givenTimes.hasAny(student)
+        return known.doubt() == Doubt.CANVAS_LATE && !givenTimes.hasAny(student, answer.exercise())
                 && deadlines.has(answer.exercise()) && week.get(Setting.CANVAS_LATE) != null;
     }
 
@@ -264,14 +293,15 @@ public final class HandInTimes {
             return HandInTime.at(deadlines.of(answer.exercise())
                     .plus(Duration.ofDays(week.number(Setting.CANVAS_LATE))));
         }
-        if (givenTimes.hasAny(student)
+        if (givenTimes.hasAny(student, answer.exercise())
                 && (known.doubt() == Doubt.CANVAS_LATE || isLateByFile(student, answer))) {
             known = new Known(Doubt.LATE_AGAIN);
         }
         HandInTime time = givenTimes.applyTo(student, answer, known.time());
         // The next time that is given will go to mailed work, so that is the one to ask for.
         if (!time.isExact() && doubts.get(student) != Doubt.ADDED) {
-            doubts.put(student, known.doubt());
+            doubts.put(student,
+                    givenTimes.covers(student, answer) ? Doubt.GIVEN_EARLY : known.doubt());
         }
         if (known.note() != null && time.equals(known.time())) notes.add(known.note());
         return time;

@@ -18,8 +18,8 @@ import distsys.classroom.uploads.Inbox;
 import distsys.classroom.uploads.Submission;
 import distsys.classroom.uploads.UnreadFile;
 import distsys.classroom.week.Catalogue;
-import distsys.classroom.week.Extension;
 import distsys.classroom.week.Layout;
+import distsys.classroom.week.Target;
 import distsys.classroom.week.Week;
 import distsys.classroom.week.Week.Setting;
 import distsys.trace.Plural;
@@ -103,8 +103,8 @@ public final class Intake {
         work = all.stream()
                 .map(own -> own.withAnswers(id -> isOpen() ? marked.contains(id) : isDue(id)))
                 .toList();
-        keepOneSpelling(Week.Table.EXTENSIONS, Extension::of);
-        keepOneSpelling(Week.Table.HANDED_IN, name -> new Extension(name, ""));
+        keepOneSpelling(Week.Table.EXTENSIONS);
+        keepOneSpelling(Week.Table.HANDED_IN);
         extensions = new Extensions(this.week, students);
         times = new HandInTimes(this.week, students, extensions, store);
         times.check(work);
@@ -316,11 +316,13 @@ public final class Intake {
     }
 
     /** A new time replaces the saved one, by whichever of their names the student is called. */
-    private void keepOneSpelling(Week.Table table, Function<String, Extension> parts) {
+    private void keepOneSpelling(Week.Table table) {
         Map<String, String> times = week.table(table);
         Map<String, String> before = saved == null ? Map.of() : saved.table(table);
-        Function<String, List<String>> whom = parts.andThen(who ->
-                List.of(students.find(who.student(), "--" + table.option).key(), who.exercise()));
+        Function<String, List<String>> whom = name -> {
+            Target who = Target.of(name);
+            return List.of(students.find(who.student(), "--" + table.option).key(), who.exercise());
+        };
         for (List<String> names : times.keySet().stream().collect(Collectors.groupingBy(whom))
                 .values()) {
             List<String> old = names.stream()

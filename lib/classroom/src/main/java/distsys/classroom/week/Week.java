@@ -129,12 +129,11 @@ public final class Week {
         return exercises;
     }
 
-    /** @param name an exercise's id for a deadline, else a student; for an extension, also both */
+    /** @param name an exercise's id for a deadline, else a {@link Target} */
     public void set(Table table, String name, String time) {
         String key = switch (table) {
             case DEADLINES -> Catalogue.known(name.strip());
-            case EXTENSIONS -> Extension.of(name).who();
-            case HANDED_IN -> name.strip();
+            case EXTENSIONS, HANDED_IN -> Target.of(name).who();
         };
         Map<String, String> times = table(table);
         if (!time.strip().equals(NONE)) {
