@@ -7,12 +7,13 @@
   <version>0.1.0</version>
   <packaging>pom</packaging>
   <name>Distributed Systems, Live</name>
+  <description>A course of Jupyter notebooks on distributed systems, in Java, and the library that its cells run on.</description>
 
   <modules>
     <module>lib/engine</module>
-    <module>lib</module>
+    <module>lib/course</module>
     <module>lib/classroom</module>
-    <module>wild</module>
+    <module>lib/wild</module>
   </modules>
 
   <properties>
@@ -20,6 +21,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- equal sources give an equal jar -->
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
+    <!-- The course's jar, with the jars that it needs in lib/ beside it: what the kernel and the grader start from. -->
+    <assembled>${project.basedir}/../target</assembled>
     <junit.version>6.1.3</junit.version>
     <!-- Grading whole classes takes minutes. -DexcludedGroups=full runs that too; -DexcludedGroups=grading,full,slow is quickest. -->
     <excludedGroups>grading,full</excludedGroups>
@@ -33,7 +36,7 @@
       <dependency><groupId>org.knowm.xchart</groupId><artifactId>xchart</artifactId><version>4.0.4</version></dependency>
       <dependency>
         <groupId>tech.tablesaw</groupId><artifactId>tablesaw-core</artifactId><version>0.44.4</version>
-        <!-- 14 MB, of which Table.read() needs only the charset detector: see the execution charset-detector in lib/pom.xml -->
+        <!-- 14 MB, of which Table.read() needs only the charset detector: see the execution charset-detector in lib/course/pom.xml -->
         <exclusions><exclusion><groupId>com.ibm.icu</groupId><artifactId>icu4j</artifactId></exclusion></exclusions>
       </dependency>
       <!-- The version that Tablesaw reads with. It is no longer maintained (its issue 534), so replace it when Tablesaw does. -->

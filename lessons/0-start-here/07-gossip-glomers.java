@@ -14,7 +14,7 @@
 // *Gossip Glomers* is a series of six challenges by Fly.io and Kyle Kingsbury, built on *Maelstrom*, Kingsbury's workbench for testing
 // distributed systems. Our workbench speaks the same protocol and sets the same targets. Some challenges have several parts, which makes
 // fourteen in all. This lesson derives a solution to each. Challenges 1 to 3 recap the crash course; 4 to 6 are new. The solutions are in
-// [`distsys.algo.glomers`](../../lib/src/main/java/distsys/algo/glomers/package-info.java).
+// [`distsys.algo.glomers`](../../lib/course/src/main/java/distsys/algo/glomers/package-info.java).
 
 // %% tags=["setup"]
 import distsys.algo.glomers.*;
@@ -140,8 +140,8 @@ class Targets {
 //
 // Take any two ids, such as `n0-1-7` and `n2-1-7`. If they come from different nodes, the names differ. If they come from different lives
 // of one node, `life` differs, because the node raises it on disk before it gives out an id. Otherwise the counter differs. *The price:*
-// ids do not tell you which was made first. ([Echoer](../../lib/src/main/java/distsys/algo/glomers/Echoer.java),
-// [IdMaker](../../lib/src/main/java/distsys/algo/glomers/IdMaker.java))
+// ids do not tell you which was made first. ([Echoer](../../lib/course/src/main/java/distsys/algo/glomers/Echoer.java),
+// [IdMaker](../../lib/course/src/main/java/distsys/algo/glomers/IdMaker.java))
 
 // %%
 var echo = workload("echo", Echoer::new).nodes(1).time(seconds(10)).run();
@@ -265,8 +265,8 @@ star.view().tiers("client", "n1", "hub", "n2 n3 n4").rows("seen")
 // Each of the 24 links now carries at most one batch and one acknowledgement in each direction every 400 ms. That is at most
 // 24 · 4 / 0.4 = 240 messages a second, *however many values there are*, or 2.4 per request at our rate. A value waits and travels twice,
 // so it needs at most 2 · (400 + 100) = 1,000 ms.
-// ([Flood](../../lib/src/main/java/distsys/algo/glomers/Flood.java), [Hub](../../lib/src/main/java/distsys/algo/glomers/Hub.java),
-// [BatchingHub](../../lib/src/main/java/distsys/algo/glomers/BatchingHub.java))
+// ([Flood](../../lib/course/src/main/java/distsys/algo/glomers/Flood.java), [Hub](../../lib/course/src/main/java/distsys/algo/glomers/Hub.java),
+// [BatchingHub](../../lib/course/src/main/java/distsys/algo/glomers/BatchingHub.java))
 
 // %%
 LoadTest efficient(Supplier<Node<?>> node) {
@@ -465,7 +465,7 @@ fences
 // With frequent rounds, the faulty counter passes all 40 tests; only the argument tells the two apart. *Try it:* delete rule 1. A write
 // that changes nothing may be placed in an old state, just like a read, so the wrong sums return.
 //
-// The library's [StoredCounter](../../lib/src/main/java/distsys/algo/glomers/StoredCounter.java) is the fenced counter with a round every
+// The library's [StoredCounter](../../lib/course/src/main/java/distsys/algo/glomers/StoredCounter.java) is the fenced counter with a round every
 // 700 ms. It responds from memory, so partitions do not stop it. *The price:* reads lag behind, and it does not survive a crash, since a
 // restarted node would count from 0 again and overwrite its key. The challenge speaks of a *stateless* counter, but its test crashes no
 // node. A stateless node would have to store each addition before acknowledging it.
@@ -546,9 +546,9 @@ sketch("Two nodes want offset 1, and compare-and-set gives it to one", "n0", "li
 // ```
 //
 // The owner handles one request at a time, so it orders appends as the single node of 5a did. An append costs no message between nodes if
-// it arrives at the owner, and two otherwise. ([LocalLog](../../lib/src/main/java/distsys/algo/glomers/LocalLog.java),
-// [StoredLog](../../lib/src/main/java/distsys/algo/glomers/StoredLog.java),
-// [OwnedLog](../../lib/src/main/java/distsys/algo/glomers/OwnedLog.java))
+// it arrives at the owner, and two otherwise. ([LocalLog](../../lib/course/src/main/java/distsys/algo/glomers/LocalLog.java),
+// [StoredLog](../../lib/course/src/main/java/distsys/algo/glomers/StoredLog.java),
+// [OwnedLog](../../lib/course/src/main/java/distsys/algo/glomers/OwnedLog.java))
 
 // %%
 LoadTest kafka(Supplier<Node<?>> node) {
@@ -722,8 +722,8 @@ shown(race(2))
 // writes as outdated.
 //
 // `TxnNode` sends each write once. The library's
-// [ReplicatedTransactions](../../lib/src/main/java/distsys/algo/glomers/ReplicatedTransactions.java) also retries, as in 3c, so that the
-// copies agree again after a partition. [LocalTransactions](../../lib/src/main/java/distsys/algo/glomers/LocalTransactions.java) solves 6a.
+// [ReplicatedTransactions](../../lib/course/src/main/java/distsys/algo/glomers/ReplicatedTransactions.java) also retries, as in 3c, so that the
+// copies agree again after a partition. [LocalTransactions](../../lib/course/src/main/java/distsys/algo/glomers/LocalTransactions.java) solves 6a.
 
 // %%
 LoadTest txns(Supplier<Node<?>> node, String level) {

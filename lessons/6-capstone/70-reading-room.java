@@ -471,7 +471,7 @@ Readings.has("The Google File System")
 //
 // - Take the oldest paper that you have read. Which of its assumptions no longer hold?
 // - Add a row to the table in section 5 for a failure that you have seen yourself. Can you reproduce it in a cell?
-// - Is a text missing? Adding it takes one line in `lib/src/main/resources/distsys/room/readings.txt`, and a link to it in its lesson.
+// - Is a text missing? Adding it takes one line in `lib/course/src/main/resources/distsys/room/readings.txt`, and a link to it in its lesson.
 
 // %% [markdown]
 // ### Appendix A · Practise following a run

@@ -9,7 +9,8 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>distsys-classroom</artifactId>
-  <name>For instructors: classes, marks, reports, exams, interviews and similarity</name>
+  <name>Distributed Systems, Live: classroom</name>
+  <description>What only instructors need: classes, marks, reports, exams, interviews and similarity.</description>
 
   <dependencyManagement>
     <dependencies>
@@ -55,7 +56,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <outputDirectory>${project.basedir}/../target/lib</outputDirectory>
+          <outputDirectory>${assembled}/lib</outputDirectory>
           <archive><manifest><addClasspath>true</addClasspath></manifest></archive>
         </configuration>
       </plugin>
@@ -65,7 +66,7 @@
           <execution>
             <phase>package</phase><goals><goal>copy-dependencies</goal></goals>
             <configuration>
-              <outputDirectory>${project.basedir}/../target/lib</outputDirectory>
+              <outputDirectory>${assembled}/lib</outputDirectory>
               <includeScope>runtime</includeScope>
             </configuration>
           </execution>

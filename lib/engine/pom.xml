@@ -9,7 +9,8 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>distsys-engine</artifactId>
-  <name>The engine: simulator, explorer, checkers, pictures and grader</name>
+  <name>Distributed Systems, Live: engine</name>
+  <description>A deterministic simulator, a model checker, consistency checkers, pictures, a grader and the notebook kernel.</description>
 
   <dependencies>
     <!-- traces as JSON; all that simulating, exploring and checking need -->

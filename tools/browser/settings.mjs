@@ -8,7 +8,7 @@ const { env } = process;
 export const root = resolve(fileURLToPath(new URL('../..', import.meta.url)));
 export const python = env.COURSE_PYTHON ?? join(root, '.course/venv/bin/python');
 /** What distsys.BrowserPages has written. */
-export const pages = env.COURSE_PAGES ?? join(root, 'lib/target/browser-pages');
+export const pages = env.COURSE_PAGES ?? join(root, 'lib/course/target/browser-pages');
 /** What `./course site` has written. */
 export const siteFolder = env.COURSE_SITE ?? join(root, 'target/browser-site/copy');
 export const isFull = env.COURSE_TEST_DEPTH === 'full';

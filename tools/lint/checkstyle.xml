@@ -28,7 +28,7 @@
   <!-- tests of a package lie beside it, under src/test: the package is described once -->
   <module name="SuppressionSingleFilter"><property name="checks" value="JavadocPackage"/><property name="files" value="[\\/]src[\\/]test[\\/]"/></module>
   <!-- The package distsys is in both modules of lib/, and the engine has its introduction. -->
-  <module name="SuppressionSingleFilter"><property name="checks" value="JavadocPackage"/><property name="files" value="lib/src/main/java/distsys/\w+\.java"/></module>
+  <module name="SuppressionSingleFilter"><property name="checks" value="JavadocPackage"/><property name="files" value="lib/course/src/main/java/distsys/\w+\.java"/></module>
   <!-- @SuppressWarnings("checkstyle:innerassignment") excuses one place -->
   <!-- So is this one, whose name in the classroom module is part of the command in docs/isolation.md. -->
   <module name="SuppressionSingleFilter"><property name="checks" value="JavadocPackage"/><property name="files" value="submissions/GradeFolder\.java"/></module>

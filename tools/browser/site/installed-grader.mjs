@@ -20,7 +20,7 @@ function relay() {
 
 export class InstalledGrader extends LineServer {
   constructor(command) {
-    super(command, { cwd: join(root, 'lib') });
+    super(command, { cwd: join(root, 'lib/course') });
   }
 
   /** Opens the screen with the wrong answer of this `name`, checks the stage with this index, and waits for the run and its lines. */

@@ -36,7 +36,7 @@ def parser() -> Parser:
     parser.add_argument("topics", nargs="*", metavar="TOPIC",
                         help="only this: a package of distsys.algo or distsys.exercise, such as clock, at full depth and with the lessons "
                              "that use it; one test class, such as FaultPlanTest; or a browser test, such as room.spec.mjs")
-    parser.add_argument("--all", action="store_true", help="what CI runs: also the slow cases, every lesson, wild/ and the browser")
+    parser.add_argument("--all", action="store_true", help="what CI runs: also the slow cases, every lesson, real systems and the browser")
     parser.add_argument("--fresh", action="store_true", help="with --all or a class: at full depth")
     parser.add_argument("--rewrite", action="store_true",
                         help="record what happens now instead of comparing it: a topic's stories, mutants and digests; without one, all")

@@ -1,4 +1,4 @@
-"""Has Maven fetch the releases of MicroRaft that CI runs. Unlike the downloads in wild/, Maven uses the mirrors in its settings."""
+"""Has Maven fetch the releases of MicroRaft that CI runs. Unlike the downloads in lib/wild, Maven uses the mirrors in its settings."""
 
 import os
 from collections.abc import Sequence

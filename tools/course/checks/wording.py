@@ -27,7 +27,7 @@ def phrases() -> list[tuple[re.Pattern[str], str]]:
 
 def files(root: Path) -> list[str]:
     found = [*root.glob("README.md"), *root.glob("CHANGELOG.md"), *root.glob("docs/*.md"), *root.glob("lessons/*/*.java"),
-             *root.glob("lib/src/main/java/**/*.java"), *root.glob("lib/*/src/main/java/**/*.java")]
+             *root.glob("lib/*/src/main/java/**/*.java")]
     return sorted(file.relative_to(root).as_posix() for file in found if file.name != "glossary.md")  # the glossary comes from the lessons
 
 

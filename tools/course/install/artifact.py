@@ -15,7 +15,7 @@ import zipfile
 from pathlib import Path
 
 from ..base.failure import Failure
-from ..base.paths import ENGINE, INSTALLED, LIBRARY, shown
+from ..base.paths import ASSEMBLED, ENGINE, INSTALLED, LIBRARY, shown
 from ..base.steps import Step, digest, write_atomically
 from . import library
 
@@ -27,7 +27,7 @@ KINDS = (".pom", ".jar", "-sources.jar")
 # https://maven.apache.org/resolver/maven-resolver-impl/apidocs/org/eclipse/aether/internal/impl/EnhancedLocalRepositoryManagerFactory.html
 FETCHED = "_remote.repositories"
 # What `dependencies` found where the package was built: where it is installed, Maven may never have run.
-COORDINATES = LIBRARY / "target" / "coordinates.json"
+COORDINATES = ASSEMBLED / "coordinates.json"
 EPOCH = (2025, 1, 1, 0, 0, 0)  # equal sources give an equal archive
 
 
@@ -75,7 +75,7 @@ def dependencies() -> list[tuple[str, str, str]]:
             found[jar] = (".".join(group), name, number)
     if missing := sorted(wanted - found.keys()):
         raise Failure(f"Maven's local repository {repository()} lacks {missing[0]}, which the library was built with; "
-                      f"delete {shown(LIBRARY / 'target')} and run this again.")
+                      f"delete {shown(ASSEMBLED)} and run this again.")
     return sorted(found.values())
 
 

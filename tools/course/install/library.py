@@ -1,4 +1,4 @@
-"""The library's jar, whose manifest also makes it the kernel's launcher, and beside it those of the classroom and wild/."""
+"""The library's jar, whose manifest also makes it the kernel's launcher, and beside it those of the classroom and the real systems."""
 
 import json
 import shutil
@@ -8,19 +8,19 @@ from pathlib import Path
 from typing import Any
 
 from ..base.failure import Failure
-from ..base.paths import CHECKS, CLASSROOM, ENGINE, LIBRARY, MODULES, OURS, ROOT, STATE
+from ..base.paths import ASSEMBLED, CHECKS, CLASSROOM, ENGINE, LIBRARY, MODULES, OURS, ROOT, STATE
 from ..base.process import without_java_options
 from ..base.steps import Step, digest, exclusively, write_atomically
 from . import jdk, maven, own_checks
 
-BUILT = LIBRARY / "target" / "distsys.jar"  # holds both modules
+BUILT = ASSEMBLED / "distsys.jar"  # holds both modules
 # An instructor's exercises go into a copy of it, so the kernel, the grader and the browser all find them as they find ours.
 JAR = STATE / "library" / BUILT.name if CHECKS.is_dir() else BUILT
 ENGINE_JAR = ENGINE / "target" / "distsys-engine.jar"  # for other projects
-JARS = LIBRARY / "target" / "lib"  # what it depends on, and what wild/ becomes
+JARS = ASSEMBLED / "lib"  # what it depends on, and the other modules
 WILD_JAR = JARS / "distsys-wild.jar"
 CLASSROOM_JAR = JARS / "distsys-classroom.jar"
-SOURCES = LIBRARY / "target" / "sources.json"  # what it was built from: a digest by file
+SOURCES = ASSEMBLED / "sources.json"  # what it was built from: a digest by file
 
 
 def sources() -> list[Path]:
@@ -61,14 +61,14 @@ def build_ours() -> None:
         return
     before = json.dumps(source_digests())
     if not SOURCES.exists():  # after an unfinished build, Maven would take a half-written jar or class for up to date
-        for module in MODULES:
-            shutil.rmtree(module / "target", ignore_errors=True)
+        for folder in (ASSEMBLED, *(module / "target" for module in MODULES)):
+            shutil.rmtree(folder, ignore_errors=True)
     changed = changed_since(SOURCES) if SOURCES.exists() else set()
     SOURCES.unlink(missing_ok=True)  # a build that fails halfway leaves classes of neither version
     if any(file.endswith("pom.xml") for file in changed):
         shutil.rmtree(JARS, ignore_errors=True)  # Maven adds jars there, but never removes one that is no longer needed
     # Maven misses a change in a module that an earlier run has built.
-    for module, used in ((LIBRARY, ("lib/engine/",)), (CLASSROOM, ("lib/engine/", "lib/src/"))):
+    for module, used in ((LIBRARY, ("lib/engine/",)), (CLASSROOM, ("lib/engine/", "lib/course/src/"))):
         if any(file.endswith("pom.xml") or file.startswith(used) for file in changed):
             for folder in ("classes", "maven-status"):
                 shutil.rmtree(module / "target" / folder, ignore_errors=True)

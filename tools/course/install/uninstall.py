@@ -6,7 +6,7 @@ from pathlib import Path
 
 from ..base.cli_parser import Parser
 from ..base.failure import YES, Failure
-from ..base.paths import COMMAND, DESK, INSTALLED, LIBRARY, OURS, ROOT, STATE, WILD
+from ..base.paths import ASSEMBLED, COMMAND, DESK, INSTALLED, MODULES, OURS, ROOT, STATE
 from ..base.say import result
 from ..base.servers import FORMGRADER_NOTES, noted_servers
 from . import artifact, environment, extension, jupyter_settings, kernel, user_kernel, wheel_library
@@ -26,8 +26,7 @@ def ours() -> list[Path]:
     if not OURS:
         return [STATE]  # other courses share the rest
     unpacked = (STATE / "package").read_text(encoding="utf-8").splitlines()[1:] if INSTALLED else []
-    return [artifact.folder(), artifact.folder(artifact.ENGINE_NAME), WILD / "target",
-            *(LIBRARY / module / "target" for module in ("", "engine", "classroom")),
+    return [artifact.folder(), artifact.folder(artifact.ENGINE_NAME), ASSEMBLED, *(module / "target" for module in MODULES),
             *(ROOT / name for name in unpacked), *([wheel_library.cache()] if INSTALLED else []), STATE]
 
 

@@ -34,8 +34,8 @@ TEMPLATES = Environment(loader=FileSystemLoader(TOOLS / "templates" / "site"), a
 # Source files are shown as pages. Files of any other kind are copied. web/notebook/links.js has the same list.
 LISTINGS = {"", *(f".{kind}" for kind in "java jsh py go rs c js mjs sh xml toml yml yaml json jsonl edn tla txt".split())}
 # Nothing else is published, whatever links to it: not solutions/ or lessons/, which hold the reference answers, nor anyone's desk.
-PUBLIC = ("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "docs", "notebooks", "exercises", "examples", "lib/src/main",
-          "lib/engine/src/main", "lib/classroom/src/main")
+PUBLIC = ("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "docs", "notebooks", "exercises", "examples",
+          "lib/engine/src/main", "lib/course/src/main", "lib/classroom/src/main")
 SHARED = ("docs", "examples", "lib")  # what an instructor's course takes from ours, as far as its pages link to it
 GLOSSARY = Path("docs/glossary.md")  # the build writes one for every course
 SHORTEST_SUMMARY, LONGEST_SUMMARY = 60, 200  # characters
@@ -71,8 +71,6 @@ def is_copied(file: Path) -> bool:
 
 @cache  # every page links to every lesson
 def place_of(file: Path) -> Path:
-    if file.is_relative_to("lib/engine"):  # the addresses are older than the module
-        file = "lib" / file.relative_to("lib/engine")
     if is_copied(file):
         return file
     if file.name == "README.md":

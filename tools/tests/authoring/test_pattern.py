@@ -67,7 +67,7 @@ class Excerpts(unittest.TestCase):
     def test_the_real_source_is_quoted_and_linked(self):
         prose = excerpts.expanded("@source algo/raft/Rules.java grantsVote")
         self.assertIn("boolean grantsVote(", prose)
-        self.assertIn("(../../lib/src/main/java/distsys/algo/raft/Rules.java)", prose)
+        self.assertIn("(../../lib/course/src/main/java/distsys/algo/raft/Rules.java)", prose)
         with self.assertRaisesRegex(Failure, "no method or type grantVote"):
             excerpts.expanded("@source algo/raft/Rules.java grantVote")
 

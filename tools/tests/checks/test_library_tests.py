@@ -148,7 +148,7 @@ class QuickCompilation(unittest.TestCase):
 
     def is_enough(self, edited, user="class User { Used used; }"):
         root = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        library = root / "lib"
+        library = root / "lib/course"
         (sources := library / "src/main/java").mkdir(parents=True)
         (overlay := root / "overlay").mkdir()
         (sources / "Used.java").write_text(self.USED)
@@ -156,7 +156,7 @@ class QuickCompilation(unittest.TestCase):
         compiled_tests.tool("javac", "-d", library / "target/classes", sources / "Used.java")
         (sources / "Used.java").write_text(edited)
         with mock.patch.multiple(compiled_tests, ROOT=root, LIBRARY=library, class_path=lambda *_: str(library / "target/classes"),
-                                 source_digests=lambda: {"lib/src/main/java/Used.java": "", "lib/src/main/java/User.java": ""}):
+                                 source_digests=lambda: {f"lib/course/src/main/java/{name}.java": "" for name in ("Used", "User")}):
             return compiled_tests.compile_into(overlay, [sources / "Used.java"])
 
     def test_a_new_body_and_a_new_method_may(self):
@@ -177,5 +177,5 @@ class QuickCompilation(unittest.TestCase):
 
     @slow
     def test_an_error_is_shown_with_its_line(self):
-        with self.assertRaisesRegex(Failure, "lib/src/main/java/Used.java:1: error"):
+        with self.assertRaisesRegex(Failure, "lib/course/src/main/java/Used.java:1: error"):
             self.is_enough("public class Used { int }")

@@ -13,7 +13,7 @@ from course.install import library
 from ..depth import slow
 
 MISSING = "" if library.present() and not any(map(due, lint.STEPS)) else "the linters are not installed; ./course lint installs them"
-PACKAGE = "lib/src/main/java/distsys/planted"
+PACKAGE = "lib/course/src/main/java/distsys/planted"
 BAD_PYTHON = "import os\n\n\ndef twice(number):\n    return number + numbr\n"
 BAD_JAVA = """\
 package distsys.planted;

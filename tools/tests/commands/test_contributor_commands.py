@@ -40,7 +40,7 @@ class Contributor(CommandTest):
 
     @covers("new-lesson", "new-exercise")
     def test_the_examples_in_contributing_work_as_typed(self):
-        for folder in ("tools/course", "tools/templates", "lessons", "lib/src/main/java/distsys/exercise"):
+        for folder in ("tools/course", "tools/templates", "lessons", "lib/course/src/main/java/distsys/exercise"):
             shutil.copytree(ROOT / folder, self.folder / folder, ignore=shutil.ignore_patterns(f"{EXAMPLE}.java", "greeting"))
         for file in ("course", "course.toml", "tools/main.py"):
             shutil.copy(ROOT / file, self.folder / file)
@@ -50,4 +50,4 @@ class Contributor(CommandTest):
             if words[0].startswith("new-") and not in_sentence:
                 self.course(*words)
         self.assertIn('grade("16b-greeting"', self.read(f"lessons/1-the-problem/{EXAMPLE}.java"))
-        self.assertIn("16b-greeting", self.read("lib/src/test/java/distsys/exercise/greeting/GreetingMutants.java"))
+        self.assertIn("16b-greeting", self.read("lib/course/src/test/java/distsys/exercise/greeting/GreetingMutants.java"))

@@ -13,7 +13,7 @@ from course.teaching import exam, interview
 from .harness import CommandTest, covers
 
 COMMIT = "41-two-phase-commit"
-OTHER_DESIGNS = ROOT / "lib/src/test/resources/right-answers"
+OTHER_DESIGNS = ROOT / "lib/course/src/test/resources/right-answers"
 
 
 class Printing(CommandTest):

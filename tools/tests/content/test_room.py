@@ -7,7 +7,7 @@ from course.base.paths import ROOT
 from course.content import contents
 from course.content.lessons import number_of
 
-ROOM = ROOT / "lib/src/main/resources/distsys/room"
+ROOM = ROOT / "lib/course/src/main/resources/distsys/room"
 LESSONS = {number_of(file.stem): file.read_text(encoding="utf-8") for file in sorted((ROOT / "lessons").glob("*/*.java"))}
 # Labs are about building, the room itself about everything; these begin the course. An incident names its text in the debriefing.
 WITHOUT_TEXTS = {"00", "02", "03", "04", "05", "06", "07", "22", "33", "34", "46", "60", "70", *map(str, range(80, 88))}

@@ -154,6 +154,7 @@ class Library(InAFolder):
         jar, seen = self.folder / "engine/target/engine.jar", []
         self.enterContext(mock.patch.multiple(
             library, MODULES=[self.folder / "engine"], LIBRARY=self.folder, present=lambda: False,
+            ASSEMBLED=self.folder / "target",
             JARS=self.folder / "jars", SOURCES=self.folder / "sources.json", source_digests=dict))
         self.enterContext(mock.patch.object(maven, "run", lambda *_: seen.append(jar.exists())))
         for _ in range(2):

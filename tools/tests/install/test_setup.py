@@ -89,12 +89,13 @@ class Installer(InAFolder):
 
 class Uninstall(InAFolder):
     def left(self, installed, desk="desk"):
-        for file in (".course/venv/x", "lib/target/x.jar", "lib/pom.xml", f"{desk}/a.ipynb", "store/1/history.edn", "m2/distsys.jar"):
+        for file in (".course/venv/x", "lib/target/x.jar", "lib/course/pom.xml", f"{desk}/a.ipynb", "store/1/history.edn", "m2/distsys.jar"):
             (self.folder / file).parent.mkdir(parents=True, exist_ok=True)
             (self.folder / file).touch()
         (self.folder / ".course/package").write_text("0.1.0 abc\nlib")
-        places = {"ROOT": "", "STATE": ".course", "LIBRARY": "lib", "WILD": "wild", "DESK": desk}
-        with (mock.patch.multiple(uninstall, INSTALLED=installed, **{name: self.folder / place for name, place in places.items()}),
+        places = {"ROOT": "", "STATE": ".course", "ASSEMBLED": "lib/target", "DESK": desk}
+        with (mock.patch.multiple(uninstall, INSTALLED=installed, MODULES=[self.folder / "lib/course"],
+                                  **{name: self.folder / place for name, place in places.items()}),
               mock.patch.object(uninstall.environment, "in_place", lambda: False),
               mock.patch.object(uninstall, "noted_servers", return_value=[]),
               mock.patch.object(uninstall.user_kernel, "PLACE", self.folder / "none"),
@@ -104,7 +105,7 @@ class Uninstall(InAFolder):
         return sorted(str(file.relative_to(self.folder)) for file in self.folder.rglob("*") if file.is_file())
 
     def test_a_checkout_keeps_its_sources_and_the_users_work(self):
-        self.assertEqual(self.left(False), ["desk/a.ipynb", "lib/pom.xml", "store/1/history.edn"])
+        self.assertEqual(self.left(False), ["desk/a.ipynb", "lib/course/pom.xml", "store/1/history.edn"])
 
     def test_the_installed_course_goes_too(self):
         self.assertEqual(self.left(True), ["desk/a.ipynb", "store/1/history.edn"])

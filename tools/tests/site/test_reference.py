@@ -59,7 +59,7 @@ class Reference(unittest.TestCase):
         site = Site(ROOT, lender=ROOT)
         site.root = folder
         self.assertEqual(self.link(site, f"{CLUSTER}#javadoc")[0],
-                         "../lib/src/main/java/distsys/Cluster.java.html")
+                         "../lib/engine/src/main/java/distsys/Cluster.java.html")
 
     def test_each_commands_help_is_on_one_page(self):
         page = self.site.page(Path("docs/reference.md")).content.decode()

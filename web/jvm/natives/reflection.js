@@ -65,7 +65,7 @@ implement('java/lang/Class', {
   },
 });
 
-/** Whether a real JVM, started like the installed kernel (Add-Opens in lib/pom.xml), lets other code into the class. */
+/** Whether a real JVM, started like the installed kernel (Add-Opens in lib/course/pom.xml), lets other code into the class. */
 export const isOpen = type => !isOfJdk(type) || ['java/util', 'jdk/jshell'].includes(packageOf(type.name));
 
 implement(`${REFLECT}AccessibleObject`, {

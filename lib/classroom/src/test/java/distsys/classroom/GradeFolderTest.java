@@ -152,7 +152,7 @@ class GradeFolderTest {
 
     @Test @DisplayName("may hold loose notebooks, with nodes as answers; their mark is the one a cell would give")
     void nodes() throws Exception {
-        String lock = Files.readString(Path.of("../src/main/java/distsys/algo/clock/LamportLock.java")).replaceFirst("(?s)^.*?(?=/\\*\\*)", "")
+        String lock = Files.readString(Path.of("../course/src/main/java/distsys/algo/clock/LamportLock.java")).replaceFirst("(?s)^.*?(?=/\\*\\*)", "")
                 .replace("public final class LamportLock", "class QueueLock").replace("LamportLock", "QueueLock");
         String wrong = lock.replace("thenComparing(Asked::by)", "thenComparing(a -> 0)");
         Path submitted = Files.createDirectory(place.resolve("loose"));
