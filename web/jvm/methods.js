@@ -14,7 +14,7 @@ import { keyOf, natives, nothing } from './natives/registry.js';
  */
 const PLAIN = new RegExp('^(java/lang/(String|StringBuilder|Math|StrictMath|Integer|Long|Double|Character|Boolean|System|Class)$'
   + '|java/time/|java/util/(regex/|Formatter)|com/sun/|jdk/jshell/|com/fasterxml/|distsys/(Sweep|kernel/WarmUp|model/(Node|Steps)'
-  + '|trace/Canon|judge/progress/|run/(sim|explore)/|run/tape/(Hooks|Probes|Transcript)))');
+  + '|trace/Canon|progress/|run/(sim|explore)/|run/tape/(Hooks|Probes|Transcript)))');
 export const staysPlain = className => PLAIN.test(className);
 
 const isGenerator = implementation => implementation?.[Symbol.toStringTag] === 'GeneratorFunction';

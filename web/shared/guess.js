@@ -23,7 +23,7 @@ export function guessForm({ question, key, options, words, right }, name) {
  */
 export const PEEKED = '(saw the answer first)';
 
-/** As in distsys.judge.progress.Progress.guess: a lesson may have been renamed. */
+/** As in distsys.progress.Progress.guess: a lesson may have been renamed. */
 const savedWord = (key, lesson, { lessons }) =>
   [lessons?.[lesson], ...Object.values(lessons ?? {})]
     .map(one => one?.guesses?.[key]).find(Boolean);

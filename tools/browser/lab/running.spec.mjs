@@ -7,7 +7,7 @@ import { notebookCell, notebookOf } from '../touching.mjs';
 import { clocks } from './built.mjs';
 
 const SMALL = notebookOf([
-  'assert distsys.judge.progress.WorkedSolutions.of("15-lock", null).orElseThrow().contains("class QueueLock");',
+  'assert distsys.progress.WorkedSolutions.of("15-lock", null).orElseThrow().contains("class QueueLock");',
   'var run = cluster(3, distsys.algo.commit.TwoPhase::new).run(ms(200));',
   'run.spaceTime().withFields()',
   'chart("A line").x("x").y("y").line("line", new double[] {1, 2}, new double[] {0, 3})',

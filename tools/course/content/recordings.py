@@ -1,7 +1,7 @@
 """A cell tagged `recorded` runs with the reference answers. Learners get its picture, and neither its code nor theirs.
 
 The picture is packed into the built cell's metadata, so a notebook needs no other file. The source has only its name, a checksum.
-distsys.Recording reads it, also from the source, where older notebooks have it.
+distsys.results.Recording reads it, also from the source, where older notebooks have it.
 """
 
 import base64

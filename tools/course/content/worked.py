@@ -1,4 +1,4 @@
-"""Worked solutions: the Java files in solutions/ that a learner can ask for. distsys.judge.progress.WorkedSolutions reads them."""
+"""Worked solutions: the Java files in solutions/ that a learner can ask for. distsys.progress.WorkedSolutions reads them."""
 
 import json
 import re

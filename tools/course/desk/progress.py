@@ -1,6 +1,6 @@
 """What a learner has done, where they were, and what comes next.
 
-Kernels write the file (distsys.judge.progress); docs/progress.md describes it.
+Kernels write the file (distsys.progress); docs/progress.md describes it.
 """
 
 import fcntl

@@ -486,7 +486,7 @@ class Errors(KernelCase):
     def test_a_class_is_rebased_on_a_saved_answer(self) -> None:
         rebase = 'distsys.kernel.SavedAnswers.rebase(Upper.class, Lower.class, "46-raft-persistence").getSuperclass().getSimpleName()'
         self.assertIn("Lower", self.cell("class Lower {}\nclass Upper extends Lower {}\n" + rebase).value)
-        self.cell('distsys.judge.progress.Progress.here()'
+        self.cell('distsys.progress.Progress.here()'
                   '.passed("46-raft-persistence", List.of("idle"), "class MyRaft { void save() {} }");')
         self.assertIn("MyRaft", self.cell(rebase).value)
         self.assertIn("Rename the method save in Upper", self.cell("class Upper extends Lower { void save() {} }\n" + rebase).error)

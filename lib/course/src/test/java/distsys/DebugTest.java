@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import distsys.algo.raft.Raft;
 import distsys.judge.grade.Report;
 import distsys.model.Node;
+import distsys.results.OwnCode;
 import distsys.run.tape.ProbedCode;
 import distsys.see.Shown;
 import distsys.see.touch.ErrorViews;

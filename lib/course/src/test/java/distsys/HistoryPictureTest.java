@@ -11,6 +11,7 @@ import distsys.algo.consistency.Story;
 import distsys.judge.check.drawing.Linearization;
 import distsys.judge.check.txn.Model;
 import distsys.judge.check.txn.Transaction;
+import distsys.results.HistoryPicture;
 import distsys.see.DecodedHtml;
 import distsys.see.Timeline;
 import distsys.trace.History;

@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.Fixtures.Chatter;
 import distsys.desk.Predictions;
-import distsys.judge.progress.Progress;
+import distsys.progress.Progress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import distsys.game.Game;
+import distsys.game.Position;
+import distsys.game.Turn;
 import distsys.levels.Levels;
 import distsys.model.Node;
 import distsys.model.NodeId;
-import distsys.run.play.Game;
-import distsys.run.play.Position;
-import distsys.run.play.Turn;
 import distsys.see.canvas.Sheet;
 import distsys.trace.Canon;
 import java.io.IOException;

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import distsys.judge.grade.Violation;
 import distsys.model.Node;
@@ -25,20 +25,24 @@ import distsys.run.explore.Scope;
 import distsys.run.explore.Step;
 import distsys.run.explore.Used;
 import distsys.see.Shown;
+import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
 
 @DisplayName("The rules of place")
 class RulesOfPlaceTest {
@@ -48,19 +52,6 @@ class RulesOfPlaceTest {
     /** What the explorer's sub-packages may use of their parent. Learners import these from there, so they cannot move further down. */
     private static final DescribedPredicate<JavaClass> VOCABULARY = JavaClass.Predicates.belongToAnyOf(
             Asker.class, Envelope.class, Label.class, Monitor.class, Network.class, Refused.class, Scope.class, Step.class, Used.class);
-
-    /** Each package sees only what stands left of it, judge and see not each other; algo sees model, trace and run.manual. */
-    private static final List<List<String>> MAY_NOT_SEE = List.of(
-            List.of("distsys.model..", "distsys.trace..", "distsys.run..", "distsys.judge..", "distsys.see..", "distsys.desk..", "distsys", "distsys.kernel..", "distsys.workbench..", "distsys.algo..", "distsys.exercise..", "distsys.stores..", "distsys.room.."),
-            List.of("distsys.trace..", "distsys.run..", "distsys.judge..", "distsys.see..", "distsys.desk..", "distsys", "distsys.kernel..", "distsys.workbench..", "distsys.algo..", "distsys.exercise..", "distsys.stores..", "distsys.room.."),
-            List.of("distsys.run..", "distsys.judge..", "distsys.see..", "distsys.desk..", "distsys", "distsys.kernel..", "distsys.workbench..", "distsys.algo..", "distsys.exercise..", "distsys.stores..", "distsys.room.."),
-            List.of("distsys.judge..", "distsys.desk..", "distsys", "distsys.kernel..", "distsys.workbench..", "distsys.algo..", "distsys.exercise..", "distsys.stores..", "distsys.room.."),
-            List.of("distsys.see..", "distsys.judge..", "distsys.desk..", "distsys", "distsys.kernel..", "distsys.workbench..", "distsys.algo..", "distsys.exercise..", "distsys.stores..", "distsys.room.."),
-            List.of("distsys.desk..", "distsys", "distsys.kernel..", "distsys.workbench..", "distsys.algo..", "distsys.exercise..", "distsys.stores..", "distsys.room.."),
-            List.of("distsys", "distsys.kernel..", "distsys.workbench..", "distsys.algo..", "distsys.exercise..", "distsys.stores..", "distsys.room.."),
-            List.of("distsys.algo..", "distsys.run..", "distsys.judge..", "distsys.see..", "distsys.desk..", "distsys", "distsys.kernel..", "distsys.workbench..", "distsys.exercise..", "distsys.stores..", "distsys.room.."),
-            List.of("distsys.outage..", "distsys.judge..", "distsys.see..", "distsys", "distsys.exercise..", "distsys.incident.."),
-            List.of("distsys.exercise..", "distsys.desk..", "distsys", "distsys.kernel..", "distsys.workbench..", "distsys.stores..", "distsys.room.."));
 
     private static JavaClasses classesIn(String packageName) {
         return new ClassFileImporter().withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -79,15 +70,42 @@ class RulesOfPlaceTest {
         library = null;
     }
 
-    @TestFactory @Tag("slow")
-    List<DynamicTest> aPackageSeesOnlyWhatStandsLeftOfIt() {
-        return MAY_NOT_SEE.stream().map(row -> DynamicTest.dynamicTest(row.getFirst() + " sees none of " + row.subList(1, row.size()), () -> {
-            String[] allowed = row.getFirst().equals("distsys.algo..") ? new String[] {"distsys.run.manual"} : new String[0];
-            ArchRule rule = noClasses().that().resideInAPackage(row.getFirst()).should().dependOnClassesThat(
-                    JavaClass.Predicates.resideInAnyPackage(row.subList(1, row.size()).toArray(String[]::new))
-                            .and(JavaClass.Predicates.resideOutsideOfPackages(allowed))).allowEmptyShould(true);
-            rule.check(library());
-        })).toList();
+    /** By each package in the manual's tables, itself and all that it may use. */
+    private static Map<String, Set<String>> allowed() throws IOException {
+        String tables = Files.readString(Path.of("../../docs/library.md")).split("## The packages")[1].split("\n## ")[0];
+        var allowed = new TreeMap<String, Set<String>>();
+        for (String row : tables.lines().filter(line -> line.startsWith("| `")).toList()) {
+            String[] columns = row.split("\\|");
+            var used = new TreeSet<String>();
+            // A row may name only rows above it, so the tables cannot allow a cycle.
+            for (String name : quotedIn(columns[3])) used.addAll(Objects.requireNonNull(allowed.get(name), row));
+            for (String name : quotedIn(columns[1])) allowed.computeIfAbsent(name, _ -> new TreeSet<>(used)).add(name);
+        }
+        return allowed;
+    }
+
+    private static List<String> quotedIn(String column) {
+        return Pattern.compile("`(\\w+)`").matcher(column).results().map(found -> found.group(1)).toList();
+    }
+
+    /** The name of its row in those tables. */
+    private static String rowOf(JavaClass type) {
+        return type.getPackageName().replaceFirst("^distsys\\.(\\w+).*", "$1");
+    }
+
+    @Test @Tag("slow") void aPackageUsesOnlyWhatTheManualAllows() throws IOException {
+        Map<String, Set<String>> allowed = allowed();
+        assertEquals(allowed.keySet(), library().stream().map(RulesOfPlaceTest::rowOf).collect(Collectors.toCollection(TreeSet::new)));
+        assertEquals(List.of(), library().stream().flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                .filter(use -> use.getTargetClass().getPackageName().startsWith("distsys"))
+                .filter(use -> !allowed.get(rowOf(use.getOriginClass())).contains(rowOf(use.getTargetClass())))
+                .map(Dependency::getDescription).sorted().toList());
+    }
+
+    @Test @Tag("slow") void aProtocolKnowsNoEngine() {
+        noClasses().that().resideInAPackage("distsys.algo..").should().dependOnClassesThat(
+                JavaClass.Predicates.resideInAPackage("distsys.run..")
+                        .and(JavaClass.Predicates.resideOutsideOfPackage("distsys.run.manual"))).check(library());
     }
 
     /** A lesson that imports {@code distsys.algo.TOPIC.*} could use neither of two classes with one name. */
@@ -132,7 +150,7 @@ class RulesOfPlaceTest {
     @Tag("slow")
     @Test @DisplayName("what engines and algorithms compute with is the same on every processor: StrictMath, our own draws, no clock")
     void deterministicArithmetic() {
-        noClasses().that().resideInAnyPackage("distsys.model..", "distsys.trace..", "distsys.run.sim..", "distsys.run.search..", "distsys.run.world..", "distsys.run", "distsys.algo..", "distsys.outage..", "distsys")
+        noClasses().that().resideInAnyPackage("distsys.model..", "distsys.trace..", "distsys.run.sim..", "distsys.run.search..", "distsys.run.world..", "distsys.run", "distsys.algo..", "distsys.outage..", "distsys", "distsys.running", "distsys.results")
                 .should().callMethodWhere(com.tngtech.archunit.core.domain.JavaCall.Predicates.target(
                         com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner(
                                 com.tngtech.archunit.core.domain.JavaClass.Predicates.type(System.class)))

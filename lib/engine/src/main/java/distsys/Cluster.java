@@ -27,6 +27,12 @@ import distsys.run.search.FaultSource;
 import distsys.run.sim.Controls;
 import distsys.run.sim.Shrinker;
 import distsys.run.sim.Simulation;
+import distsys.running.DeferredFaults;
+import distsys.running.Escapes;
+import distsys.running.NodesOfType;
+import distsys.running.Role;
+import distsys.running.ScriptedWork;
+import distsys.running.Splits;
 import distsys.see.view.Census;
 import distsys.trace.Plural;
 import distsys.trace.Trace;
@@ -38,8 +44,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
@@ -704,7 +710,7 @@ public final class Cluster<N extends Node<?>> {
         Predicate<List<N>> haveEnded = nodes -> nodes.stream().allMatch(node -> !(node instanceof Script) || Script.hasEnded(node));
         Cluster<N> calm = wanting(claims().until(haveEnded)).events(steps).until(ScriptedWork.LONGEST)
                 .keeping(Math.max(settings.keep(), Settings.KEEP));
-        return Optional.of(new ScriptedWork(calm.runQuietly(ownSeed())));
+        return Optional.of(new ScriptedWork(calm.runQuietly(ownSeed()).outcome(), ownSeed()));
     }
 
     boolean hasClaims() {
@@ -719,7 +725,7 @@ public final class Cluster<N extends Node<?>> {
         // A sweep keeps no fields: nobody looks at a thousand scrubbers, and encoding fields is most of a small run's cost.
         Settings s = seed(seed).planned();
         Run<N> run = simulate(s.withKeep(s.keep(), false), s, ended);
-        return run.missing(run.missedRoles(), true);
+        return run.excused();
     }
 
     /**
@@ -752,7 +758,7 @@ public final class Cluster<N extends Node<?>> {
         ended.accept(simulation);
         Settings whole = told.withFaults(simulation.faults());
         return Run.of(outcome, whole, new Again(s), simulation.laterSends()).escaping(Escapes.of(simulation.escapes(), outcome.nodes()))
-                .missing(simulation.missedRoles(), false)
+                .missing(simulation.missedRoles())
                 .repeatedBy(withFields -> simulate(s.withKeep(s.keep(), withFields && told.states()), told, _ -> { }));
     }
 

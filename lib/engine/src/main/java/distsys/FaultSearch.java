@@ -15,6 +15,7 @@ import distsys.run.search.Searcher.Failed;
 import distsys.run.search.Searcher.Passed;
 import distsys.run.search.Searcher.Result;
 import distsys.run.search.Searcher.Unrepeatable;
+import distsys.running.ScriptedWork;
 import distsys.see.Shown;
 import distsys.trace.Plural;
 import distsys.trace.Times;
@@ -223,7 +224,7 @@ public final class FaultSearch<N extends Node<?>> implements Shown {
      */
     private Judged<N> afterScripts(Judged<N> early, FaultSource source) {
         FaultScript faults = source.script();
-        ScriptedWork.Backlog backlog = work.backlogIn(early.run, faults);
+        ScriptedWork.Backlog backlog = work.backlogIn(early.run.nodes(), faults);
         if (backlog.firstIn(early.run.nodes()).isEmpty()) return early;
         Run<N> whole = cluster.replayUntil(nodes -> backlog.firstIn(nodes).isEmpty(), faults,
                 scriptSteps());

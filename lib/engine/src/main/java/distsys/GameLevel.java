@@ -2,14 +2,15 @@ package distsys;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import distsys.game.Game;
+import distsys.game.Rules;
+import distsys.game.Solution;
 import distsys.model.Copyable;
 import distsys.model.Node;
+import distsys.results.TraceFile;
 import distsys.run.Prints;
 import distsys.run.explore.Claim;
 import distsys.run.explore.Program;
-import distsys.run.play.Game;
-import distsys.run.play.Rules;
-import distsys.run.play.Solution;
 import distsys.see.Shown;
 import distsys.see.play.Board;
 import distsys.see.play.Excerpt;

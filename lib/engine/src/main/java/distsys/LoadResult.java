@@ -7,6 +7,7 @@ import distsys.judge.workload.LostValue;
 import distsys.judge.workload.Options;
 import distsys.judge.workload.SeedSweep;
 import distsys.model.Node;
+import distsys.results.OwnCode;
 import distsys.run.Outcome;
 import distsys.run.Prints;
 import distsys.run.tape.Sources;

@@ -8,6 +8,8 @@ import distsys.model.Node;
 import distsys.platform.Platform;
 import distsys.run.program.Launch;
 import distsys.run.program.NodeProgram;
+import distsys.running.AsProcesses;
+import distsys.running.Patience;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,7 @@
 package distsys;
 
 import distsys.model.Steps;
+import distsys.results.RuleCard;
 import distsys.run.Thrown;
 import distsys.run.explore.Finding;
 import distsys.run.rules.WithoutRule;

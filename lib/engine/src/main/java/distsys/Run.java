@@ -2,6 +2,8 @@ package distsys;
 
 import distsys.model.Node;
 import distsys.model.NodeId;
+import distsys.results.OwnCode;
+import distsys.results.TraceFile;
 import distsys.run.Fault;
 import distsys.run.MessageName;
 import distsys.run.Outcome;
@@ -10,6 +12,9 @@ import distsys.run.Script;
 import distsys.run.Settings;
 import distsys.run.Supervision;
 import distsys.run.Use;
+import distsys.running.Escapes;
+import distsys.running.LastingCrashes;
+import distsys.running.MissedFaults;
 import distsys.see.Beliefs;
 import distsys.see.Busy;
 import distsys.see.Chart;
@@ -120,8 +125,12 @@ public final class Run<N extends Node<?>> implements Shown {
         return new Run<>(outcome, settings, source, laterSends, repeat, seen, reservations);
     }
 
-    Run<N> missing(List<Duration> roles, boolean areExcused) {
-        return with(new Reservations(roles, areExcused, reservations.refutation));
+    Run<N> missing(List<Duration> roles) {
+        return with(new Reservations(roles, false, reservations.refutation));
+    }
+
+    Run<N> excused() {
+        return with(new Reservations(reservations.missedRoles, true, reservations.refutation));
     }
 
     Run<N> refuting(String sentence) {
@@ -132,13 +141,14 @@ public final class Run<N extends Node<?>> implements Shown {
         return new Run<>(outcome, settings, source, laterSends, repeat, escapes, others);
     }
 
-    List<Duration> missedRoles() {
-        return reservations.missedRoles;
+    /** Tells these which of this run's faults had nothing to strike, and returns them. */
+    MissedFaults addTo(MissedFaults missed) {
+        boolean countsAllSends = laterSends != null || trace().isWhole();
+        return missed.add(outcome, faults(), Set.copyOf(reservations.missedRoles), type -> !countsAllSends || sent(type) > 0);
     }
 
-    /** Whether {@link #sent(String)} can answer. */
-    boolean countsAllSends() {
-        return laterSends != null || trace().isWhole();
+    Outcome<N> outcome() {
+        return outcome;
     }
 
     Escapes escapes() {
@@ -660,7 +670,7 @@ public final class Run<N extends Node<?>> implements Shown {
 
     /** Why a run without a failure cannot vouch for its claims; empty if it can. */
     private String doubt() {
-        String missed = reservations.areExcused ? "" : new MissedFaults().add(this).doubt();
+        String missed = reservations.areExcused ? "" : addTo(new MissedFaults()).doubt();
         if (!missed.isEmpty()) return missed;
         if (!hasEndedUnasked()) return escapes.doubt();
         return String.format(Locale.ROOT, "Cannot tell: the run was cut short at %s, by the default budget of %,d events. End it earlier, "
@@ -670,10 +680,6 @@ public final class Run<N extends Node<?>> implements Shown {
     /** When it ended, in nanoseconds, even if its trace was cut off. */
     long end() {
         return outcome.end();
-    }
-
-    boolean hasRunOutOfTime() {
-        return outcome.ending() == Outcome.Ending.TIME;
     }
 
     private boolean hasEndedUnasked() {

@@ -2,8 +2,11 @@ package distsys;
 
 import distsys.model.Node;
 import distsys.model.Steps;
+import distsys.results.SweepTable;
 import distsys.run.Prints;
 import distsys.run.Thrown;
+import distsys.running.MissedFaults;
+import distsys.running.Patience;
 import distsys.see.Chart;
 import distsys.see.touch.ErrorViews;
 import distsys.trace.Plural;
@@ -158,9 +161,13 @@ public final class Sweep<N extends Node<?>> {
         try (var _ = Prints.leftOut("on these " + Plural.of(size(), "run"))) {
             var missed = new MissedFaults();
             double[] times = LongStream.rangeClosed(first, last).mapToDouble(seed -> timeUntil(seed, from, reached, missed)).toArray();
-            missed.throwIfAny();
+            requireAllStruck(missed);
             return times;
         }
+    }
+
+    private static void requireAllStruck(MissedFaults missed) {
+        if (!missed.doubt().isEmpty()) throw new Run.NodeFailure(missed.doubt(), null);
     }
 
     private double timeUntil(long seed, Duration from, Predicate<? super List<N>> reached, MissedFaults missed) {
@@ -173,7 +180,7 @@ public final class Sweep<N extends Node<?>> {
             if (isWatching.get() && reached.test(nodes)) isReached.set(true);
             return isReached.get();
         }).runQuietly(seed).unlessFailed();
-        missed.add(run);
+        run.addTo(missed);
         if (!isReached.get()) return Double.POSITIVE_INFINITY;
         run.trace().requireAll("when it ended");
         return (run.trace().end() - from.toNanos()) / 1e6;
@@ -319,17 +326,17 @@ public final class Sweep<N extends Node<?>> {
         List<T> all = master == null ? null : elsewhere(f);
         if (all == null) {
             all = bySeed(ofRun(cluster, run -> {
-                missed.add(run);
+                run.addTo(missed);
                 return f.apply(run);
             }, includesFailures));
         } else {
             // Spark returns no runs. The first seed usually shows that every fault can strike.
             try (var _ = Prints.leftOut("on these " + Plural.of(size(), "run"))) {
                 long seed = first;
-                while (seed <= last && !missed.add(cluster.runQuietly(seed)).doubt().isEmpty()) seed++;
+                while (seed <= last && !cluster.runQuietly(seed).addTo(missed).doubt().isEmpty()) seed++;
             }
         }
-        missed.throwIfAny();
+        requireAllStruck(missed);
         return all;
     }
 

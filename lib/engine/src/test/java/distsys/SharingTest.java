@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.model.Node;
 import distsys.model.NodeId;
+import distsys.results.TraceFile;
 import distsys.trace.Trace;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

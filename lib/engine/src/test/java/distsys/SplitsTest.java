@@ -11,6 +11,7 @@ import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Fault;
 import distsys.run.FaultPlan;
+import distsys.running.DeferredFaults;
 import distsys.see.DecodedHtml;
 import java.time.Duration;
 import java.util.List;

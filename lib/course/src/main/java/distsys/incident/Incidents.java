@@ -2,8 +2,8 @@ package distsys.incident;
 
 import distsys.exercise.oncall.OnCall;
 import distsys.judge.grade.Exercises;
-import distsys.judge.progress.Progress;
 import distsys.outage.Shift;
+import distsys.progress.Progress;
 import java.util.List;
 
 /** Opens the incident room. Cells import these methods statically. */

@@ -1,11 +1,11 @@
 package distsys.incident;
 
-import distsys.judge.progress.Progress;
 import distsys.judge.question.OwnRun;
 import distsys.outage.Action;
 import distsys.outage.Briefing;
 import distsys.outage.Shift;
 import distsys.outage.Timetable;
+import distsys.progress.Progress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import distsys.Checked;
 import distsys.ClusterView;
 import distsys.algo.replica.Replica;
-import distsys.judge.progress.Progress;
+import distsys.progress.Progress;
 import distsys.serve.code.LoadedProgram;
 import distsys.serve.code.Program;
 import distsys.serve.code.StoreCompiler;

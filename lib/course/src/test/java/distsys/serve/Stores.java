@@ -2,7 +2,7 @@ package distsys.serve;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import distsys.judge.progress.Progress;
+import distsys.progress.Progress;
 import distsys.serve.code.Program;
 import distsys.serve.code.StoreCompiler;
 import java.io.IOException;

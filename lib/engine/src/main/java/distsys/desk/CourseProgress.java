@@ -1,9 +1,9 @@
 package distsys.desk;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import distsys.judge.progress.Progress;
 import distsys.model.CourseCommand;
 import distsys.platform.Platform;
+import distsys.progress.Progress;
 import distsys.see.CourseMap;
 import distsys.see.Shown;
 import distsys.see.touch.Responders;

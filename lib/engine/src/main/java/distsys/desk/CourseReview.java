@@ -2,8 +2,8 @@ package distsys.desk;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import distsys.judge.progress.Progress;
 import distsys.model.CourseCommand;
+import distsys.progress.Progress;
 import distsys.see.Quizzes;
 import distsys.see.Shown;
 import distsys.see.problem.Deck;

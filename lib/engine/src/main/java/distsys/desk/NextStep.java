@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import distsys.judge.progress.Progress;
+import distsys.progress.Progress;
 import distsys.see.text.Titles;
 import distsys.trace.Plural;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package distsys.desk;
 
-import distsys.judge.progress.Progress;
+import distsys.progress.Progress;
 import distsys.see.Shown;
 import distsys.see.touch.Poll;
 import java.util.List;

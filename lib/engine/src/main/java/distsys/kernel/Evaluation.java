@@ -2,8 +2,8 @@ package distsys.kernel;
 
 import distsys.judge.grade.CellClasses;
 import distsys.judge.grade.Drafts;
-import distsys.judge.progress.Progress;
 import distsys.model.Steps;
+import distsys.progress.Progress;
 import distsys.run.CellSources;
 import distsys.run.world.Blame;
 import distsys.see.Shown;

@@ -3,8 +3,8 @@ package distsys.kernel;
 import distsys.desk.CourseProgress;
 import distsys.desk.NextStep;
 import distsys.judge.grade.ExerciseResponder;
-import distsys.judge.progress.Progress;
 import distsys.model.Steps;
+import distsys.progress.Progress;
 import distsys.run.Prints;
 import distsys.see.touch.Responders;
 

@@ -5,7 +5,7 @@ import distsys.judge.grade.Drafts;
 import distsys.judge.grade.EarlierAnswer;
 import distsys.judge.grade.Exercise;
 import distsys.judge.grade.Exercises;
-import distsys.judge.progress.Progress;
+import distsys.progress.Progress;
 import java.util.List;
 import java.util.Optional;
 import jdk.jshell.Snippet;

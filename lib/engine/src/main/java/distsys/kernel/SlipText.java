@@ -1,8 +1,8 @@
 package distsys.kernel;
 
 import distsys.run.CellSources;
-import distsys.run.slips.Slip;
-import distsys.run.slips.Slips;
+import distsys.slips.Slip;
+import distsys.slips.Slips;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,6 @@ package distsys.run;
 import distsys.run.tape.CellCode;
 import distsys.run.tape.Source;
 import distsys.run.tape.Sources;
-import distsys.run.slips.Slips;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -25,7 +24,12 @@ public final class CellSources {
     private static final String CELL_MAGIC = MAGIC + "cellMagic(";
 
     /** What can hold words that look like code: strings, characters, comments. */
-    private static final Pattern NO_CODE = Pattern.compile(Slips.NO_CODE);
+    /**
+     * Matches strings, characters and comments. It is a compile-time constant, so using it does not make a tab download this class.
+     * The quantifiers are possessive because a greedy one uses stack for each character, and a recorded run is a very long string.
+     */
+    public static final Pattern NO_CODE = Pattern.compile("(?s)\"\"\".*?\"\"\"|\"(?:\\\\.|[^\"\\\\\n])*+\""
+            + "|'(?:\\\\.|[^'\\\\\n])++'|//[^\n]*|/\\*.*?\\*/");
     private static final Pattern WRAPPED = Pattern.compile("REPL\\.\\$JShell\\$(\\d+)[A-Z\\d_]*");
     /** So many lines JShell writes before a snippet's own: the package, the imports in one, the class, its modifiers. */
     private static final int WRAPPING = 4;

@@ -9,9 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.algo.clock.LamportClock;
 import distsys.algo.clock.LogicalClock;
-import distsys.judge.progress.Progress;
 import distsys.model.NodeId;
 import distsys.model.Steps;
+import distsys.progress.Progress;
 import distsys.run.Outcome;
 import distsys.run.Settings;
 import distsys.trace.Causality;

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import distsys.algo.clock.LamportClock;
 import distsys.algo.clock.LogicalClock;
-import distsys.judge.progress.Progress;
+import distsys.progress.Progress;
 import distsys.see.touch.Responders;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import distsys.algo.consistency.Call;
 import distsys.algo.consistency.RegisterChecker;
 import distsys.algo.consistency.Separations;
-import distsys.judge.progress.Progress;
+import distsys.progress.Progress;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import distsys.algo.oncall.BrokerSoftware;
 import distsys.algo.oncall.ChatSoftware;
 import distsys.algo.oncall.EndpointSoftware;
-import distsys.judge.progress.Progress;
+import distsys.progress.Progress;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;

@@ -1,6 +1,6 @@
 package distsys.judge.grade;
 
-import distsys.judge.progress.Progress;
+import distsys.progress.Progress;
 import distsys.run.tape.ProbedCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;

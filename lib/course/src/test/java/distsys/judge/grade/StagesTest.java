@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import distsys.Depth;
 import distsys.exercise.Answers;
-import distsys.judge.progress.Progress;
 import distsys.judge.source.Reference;
+import distsys.progress.Progress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.algo.replica.Replica;
-import distsys.judge.progress.Progress;
 import distsys.judge.source.Reference;
 import distsys.model.NodeId;
+import distsys.progress.Progress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import distsys.judge.progress.Progress;
+import distsys.progress.Progress;
 import distsys.serve.Stores;
 import java.io.IOException;
 import java.nio.file.Files;

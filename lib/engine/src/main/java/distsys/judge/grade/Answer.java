@@ -1,8 +1,8 @@
 package distsys.judge.grade;
 
-import distsys.judge.progress.Progress;
-import distsys.judge.progress.WorkedSolutions;
 import distsys.model.FromThePaper;
+import distsys.progress.Progress;
+import distsys.progress.WorkedSolutions;
 import distsys.run.Prints;
 import java.util.ArrayList;
 import java.util.HashMap;

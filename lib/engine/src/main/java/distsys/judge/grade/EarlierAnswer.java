@@ -1,6 +1,6 @@
 package distsys.judge.grade;
 
-import distsys.judge.progress.Progress;
+import distsys.progress.Progress;
 import distsys.run.CellSources;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;

@@ -1,7 +1,7 @@
 package distsys.judge.grade;
 
-import distsys.judge.progress.Progress;
 import distsys.model.Steps;
+import distsys.progress.Progress;
 import distsys.run.Prints;
 import distsys.trace.Plural;
 import distsys.trace.Trace;

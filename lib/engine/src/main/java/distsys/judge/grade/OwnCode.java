@@ -1,6 +1,6 @@
 package distsys.judge.grade;
 
-import distsys.run.slips.RunTimeSlips;
+import distsys.slips.RunTimeSlips;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

@@ -1,8 +1,8 @@
 package distsys.judge.grade;
 
-import distsys.judge.progress.WorkedSolutions;
 import distsys.model.CourseCommand;
 import distsys.model.NodeId;
+import distsys.progress.WorkedSolutions;
 import distsys.trace.Plural;
 import distsys.trace.Trace;
 import java.util.List;

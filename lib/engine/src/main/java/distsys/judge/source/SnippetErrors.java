@@ -1,7 +1,7 @@
 package distsys.judge.source;
 
 import distsys.run.CellSources;
-import distsys.run.slips.Slips;
+import distsys.slips.Slips;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

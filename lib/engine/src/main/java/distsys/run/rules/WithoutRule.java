@@ -1,6 +1,6 @@
 package distsys.run.rules;
 
-import distsys.run.slips.Slips;
+import distsys.run.CellSources;
 import distsys.run.tape.CellCode;
 import distsys.run.tape.Source;
 import distsys.run.tape.Sources;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 public final class WithoutRule extends ClassLoader {
 
-    private static final Pattern WRAPPER = Pattern.compile("REPL[./]\\$JShell\\$\\w+"), NO_CODE = Pattern.compile(Slips.NO_CODE);
+    private static final Pattern WRAPPER = Pattern.compile("REPL[./]\\$JShell\\$\\w+"), NO_CODE = CellSources.NO_CODE;
 
     /** Causes can form a cycle. */
     private static final int MOST_CAUSES = 10;

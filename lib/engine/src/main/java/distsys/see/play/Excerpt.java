@@ -3,7 +3,7 @@ package distsys.see.play;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import distsys.run.play.Game;
+import distsys.game.Game;
 import distsys.see.play.Members.Member;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

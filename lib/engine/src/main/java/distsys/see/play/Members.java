@@ -1,7 +1,7 @@
 package distsys.see.play;
 
 import distsys.model.Node;
-import distsys.run.slips.Slips;
+import distsys.run.CellSources;
 import distsys.run.tape.Source;
 import distsys.run.tape.Sources;
 import java.io.IOException;
@@ -20,7 +20,7 @@ final class Members {
     /** @param header its declaration up to the body, without modifiers that an override may change */
     record Member(String name, String header, List<String> lines) {}
 
-    private static final Pattern NO_CODE = Pattern.compile(Slips.NO_CODE), NAME = Pattern.compile("(?<![@\\w])(\\w+)\\s*[(=;]");
+    private static final Pattern NO_CODE = CellSources.NO_CODE, NAME = Pattern.compile("(?<![@\\w])(\\w+)\\s*[(=;]");
     private static final Pattern TYPE = Pattern.compile("^[^=(]*\\b(class|record|enum|interface) \\w");
     private static final Pattern MODIFIERS = Pattern.compile("^(?:(?:@Override|public|protected|private)\\s+)+");
 

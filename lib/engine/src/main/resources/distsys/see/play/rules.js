@@ -1,4 +1,4 @@
-// The moves of a level, as in distsys.run.play.Game, on the table that TableJson writes. Nothing here knows a protocol or the page.
+// The moves of a level, as in distsys.game.Game, on the table that TableJson writes. Nothing here knows a protocol or the page.
 // A position is [the nodes' states, the messages in flight, the budgets left]. A state is [its card, its own events, its arrivals by
 // message]. An effect is [the next state, the messages sent, the budgets that it costs, where the node crashes, the event's text].
 

@@ -1,6 +1,6 @@
 // A game as text and as a link: #level=ID&moves=TEXT. GameLevel.replay reads the same text.
 
-/** As in distsys.run.play.Game. */
+/** As in distsys.game.Game. */
 const MOST_MOVES = 200, LONGEST_QUOTE = 60;
 const LONGEST_TEXT = 20_000;
 
