@@ -68,7 +68,7 @@ predict("Two clients add one, ten times each. The smallest possible number?",
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the worst possible run, in which each client takes one nap between reading and writing
-class Sleepy extends Node<Reply> {
+class Sleepy extends Node<Reply> implements ClientNode {
     int left, seen;
     final int napAt;                        // naps when this many additions are left
     final Duration nap;
@@ -160,7 +160,7 @@ class CounterStore extends Node<Object> {
     }
 }
 
-class CounterClient extends Node<Object> {
+class CounterClient extends Node<Object> implements ClientNode {
     int left;                                      // additions still to make
     CounterClient(int additions) { left = additions; }
 
@@ -340,7 +340,7 @@ refused.spaceTime().rows("Ann", "store", "Bob").withoutFields().simple().without
 // Either way, if additions remain, call `attempt(value)`. The alarm and the second gap are for stage 3.
 
 // %%
-class Careful extends Node<Reply> {
+class Careful extends Node<Reply> implements ClientNode {
     int left;                       // additions still to make
     Cas attempt;                    // the request that waits for an answer
 

@@ -65,6 +65,7 @@ kvTest.rate(200).run()
 // %% jupyter={"source_hidden": true}
 // Drawing: the path of one request through the workbench
 sketch("You write the node; the workbench is everything else", "generator checker", "client history", "node service")
+        .icon("client", "person")
         .subtitle("one request, from the generator to the checker").role("node", "your program")
         .holds("generator", "invents operations").holds("client", "calls its node").holds("service", "a ready-made store")
         .holds("history", "what clients saw").holds("checker", "valid or not?")
@@ -255,7 +256,7 @@ predict(question, "", "1.20", "1.25", "1.56", "2.50")
 // off before the response arrives, it sends **the same request with the same number**, so a response to any attempt completes the call.
 
 // %%
-class RpcClient extends Node<Object> {
+class RpcClient extends Node<Object> implements ClientNode {
     record Timeout() {}
     final int calls;
     final Duration timeout;

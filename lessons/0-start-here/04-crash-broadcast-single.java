@@ -139,6 +139,7 @@ class OnSet extends Node<Request> {
 // %% jupyter={"source_hidden": true}
 // Drawing: the path of one value to the disk
 sketch("The acknowledgement leaves only when the disk has the value", "client", "node", "cache", "disk")
+        .icon("client", "person")
         .subtitle("node, page cache and disk are parts of one machine")
         .role("node", "your program").role("cache", "page cache").holds("node cache", "lost in a crash").holds("disk", "survives a crash")
         .arrow("client", "node", "store 7", "The client sends 7, and the node adds it to its set.")
@@ -315,7 +316,7 @@ class OnDisk extends Node<Talk> {                       // Talk: a request or a 
 
 // %% jupyter={"source_hidden": true}
 // Helpers: a client that sends 7, the promise that the node has made to it, and a search of all runs with at most two crashes
-class Sender extends Node<BroadcastOk> {
+class Sender extends Node<BroadcastOk> implements ClientNode {
     boolean acknowledged = false;
     @Override protected void start() { send(members().getFirst(), new Broadcast(1, 7)); }
     @Override protected void receive(NodeId from, BroadcastOk ok) { acknowledged = true; }

@@ -462,6 +462,7 @@ scoreboard(floods, 30, 400, 600)                             // the three target
 // %% jupyter={"source_hidden": true}
 // Drawing: three values that share one message
 sketch("Three values share one message", "client", "n0", "n1").subtitle("responses to the client are not drawn")
+        .icon("client", "person")
         .arrow("client", "n0", "Broadcast(7)", "0 ms: n0 stores 7, and starts a timer.")
         .arrow("client", "n0", "Broadcast(8)", "150 ms: 8 joins the batch.")
         .arrow("client", "n0", "Broadcast(9)", "300 ms: so does 9.")

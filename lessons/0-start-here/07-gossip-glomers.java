@@ -52,6 +52,7 @@ predict("With 25 nodes, one value and every delivery acknowledged, "
 // %% jupyter={"source_hidden": true}
 // Drawing: the parts of a test
 sketch("You write the nodes; the workbench plays everything else", "checker", "client", "n0 n1", "store")
+        .icon("client", "person")
         .subtitle("one request; a node may also skip steps 2 to 5").role("n0 n1", "your node").holds("store", "seq-kv or lin-kv")
         .holds("client", "records a history").holds("checker", "valid or not?")
         .arrow("client", "n0", "request", "A client sends a request to one node, and waits.")

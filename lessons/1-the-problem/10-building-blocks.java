@@ -499,6 +499,7 @@ grade("10-proxy", MyProxy.class)
 // %% jupyter={"source_hidden": true}
 // Drawing: one read through a large site
 sketch("One read through a large site", "Ann", "balancer", "app", "cache database")
+        .icon("Ann", "person")
         .arrow("Ann", "balancer", "get cat 7", "Ann knows only one address, that of the load balancer.")
         .arrow("balancer", "app", "get cat 7", "The balancer picks one of many identical application servers.")
         .arrow("app", "cache", "cat 7?", "The application server looks in the cache first.")

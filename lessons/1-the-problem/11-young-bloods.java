@@ -684,7 +684,7 @@ class AsyncPrimary extends Node<Object> {
 
 // %% jupyter={"source_hidden": true}
 // Helpers: a client that writes a given number of times; replicated(primary, writes); isSafe(run); crashTest(primary, crashes)
-class Author extends Node<Object> {
+class Author extends Node<Object> implements ClientNode {
     final int writes;
     int acknowledged;
     Author(int writes) { this.writes = writes; }

@@ -116,6 +116,7 @@ chart("Purchases that finish without retries").subtitle("one purchase per seed")
 // %% jupyter={"source_hidden": true}
 // Drawing: the path of one call over a network
 sketch("What one call over a network involves", "client", "registry router", "server")
+        .icon("client", "person")
         .arrow("client", "registry", "where?", "The client asks a registry, or name server, where the server is.")
         .arrow("registry", "client", "address", "It gets an address, which is right for now.")
         .arrow("client", "router", "request", "It encodes the request as bytes and sends them over a link of limited capacity.")
@@ -331,6 +332,7 @@ grade("12-till", Till.class)
 // %% jupyter={"source_hidden": true}
 // Drawing: what Mallory does
 sketch("One message from the owner, three at the door", "owner", "Mallory", "door")
+        .icon("owner Mallory", "person")
         .arrow("owner", "Mallory", "open", "The owner wants the door to open once.")
         .arrow("Mallory", "door", "original", "Mallory forwards the message, as a router should.")
         .arrow("Mallory", "door", "replay", "Later he sends a copy, which is the same in every byte.")
@@ -374,11 +376,11 @@ class NameOnly extends SignatureOnly {
 
 // %% jupyter={"source_hidden": true}
 // Helpers: the owner's ten messages, Mallory, and openings(door), which counts what the door accepts
-class Owner extends Node<Object> {
+class Owner extends Node<Object> implements ClientNode {
     @Override protected void start() { for (int i = 1; i <= 10; i++) send(members().get(2), sign(new Open("owner", i))); }
     @Override protected void receive(NodeId from, Object message) {}
 }
-class Mallory extends Node<Signed<Open>> {             // he can sign only with his own key
+class Mallory extends Node<Signed<Open>> implements ClientNode {             // he can sign only with his own key
     @Override protected void receive(NodeId from, Signed<Open> message) {
         var forgery = sign(new Open("owner", message.content().number() + 1_000));
         for (var copy : List.of(message, message, forgery)) send(members().getFirst(), copy);

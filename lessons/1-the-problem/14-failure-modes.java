@@ -439,7 +439,7 @@ class StoreReplica extends StoreNode {             // StoreNode declares the mes
         if (msg instanceof Read) send(from, new Value(version, value));
     }
 }
-class StoreWriter extends StoreNode {
+class StoreWriter extends StoreNode implements ClientNode {
     final int needed;                              // how many replicas to wait for
     Set<NodeId> acks = new TreeSet<>();
     boolean done;
@@ -499,7 +499,7 @@ class TimeoutWriter extends StoreWriter {
         else if (!done) { log("the rest are dead"); finish(); }
     }
 }
-class StoreReader extends StoreNode {
+class StoreReader extends StoreNode implements ClientNode {
     final int needed;
     Map<NodeId, Value> responses = new TreeMap<>();
     Integer result;                                // null until the read returns
@@ -690,6 +690,7 @@ showRead(lateWrite(twoOfThree, ms(50)))
 // %% jupyter={"source_hidden": true}
 // Drawing: what signatures prevent
 sketch("Signatures expose only one of A's two lies", "B", "A", "Ann Bob").subtitle("the question is: what is 5²?")
+        .icon("Ann Bob", "person")
         .role("B", "correct").role("A", "Byzantine").role("Ann Bob", "user")
         .arrow("B", "A", "25, signed B", "B gives the right answer, and signs it.")
         .arrow("A", "Ann", "17, signed A", "A lies in its own name. The signature is valid.")

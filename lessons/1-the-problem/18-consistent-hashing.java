@@ -204,6 +204,7 @@ class HashRing {
 // %% jupyter={"source_hidden": true}
 // Drawing: a hit and a miss, with keys from the table
 sketch("The client calculates which cache to ask", "client", "A C B", "database").subtitle("points on the ring: A 41, C 64, B 80")
+        .icon("client", "person")
         .role("A B C", "cache").role("client", "knows A, B and C").role("database", "has every item")
         .holds("A", "pear").holds("C", "plum").holds("B", "peach")
         .arrow("client", "A", "get pear", "pear hashes to 33. The next point is A's, at 41.")

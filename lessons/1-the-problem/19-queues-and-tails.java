@@ -288,6 +288,7 @@ assert cluster(1, () -> new Router(8.5 / 8, 20)).withoutFields().run(seconds(20)
 // %% jupyter={"source_hidden": true}
 // Drawing: a request fans out to two leaves
 sketch("A page waits for its slowest leaf", "user", "root", "leaf1 leaf2").subtitle("a fan-out of two")
+        .icon("user", "person")
         .holds("root", "needs every response").holds("leaf1", "idle").holds("leaf2", "has a long queue")
         .arrow("user", "root", "search", "The user sends one request.")
         .arrow("root", "leaf1", "query", "The root asks leaf1.").arrow("root", "leaf2", "query", "It asks leaf2 at the same time.")

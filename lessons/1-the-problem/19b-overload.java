@@ -575,6 +575,7 @@ grade("19b-retry-budget", MyPolicy.class)
 // %% jupyter={"source_hidden": true}
 // Drawing: one request in an overloaded system
 sketch("Two queries, two replies, and the user still sees an error", "users", "web", "database")
+        .icon("users", "person")
         .holds("database", "over 2 s of queued work")
         .arrow("users", "web", "request", "Requests keep arriving, however slow the site is.")
         .arrow("web", "database", "query", "The query joins the end of a long queue.")

@@ -31,7 +31,7 @@ record Job(String name, Duration at, int blocks, List<Integer> servers) {
     }
 }
 Job appends(String name, Duration at) { return new Job(name, at, 1, List.of(1)); }
-class RecordClient extends Node<Object> {
+class RecordClient extends Node<Object> implements ClientNode {
     final transient Job job;
     int chunk, offset = -1, retries = 2;
     RecordClient(Job job) { this.job = job; }
@@ -107,6 +107,7 @@ drawReplicas(retried).title("Ann and Bob append one record each. Both succeed, y
 // %% jupyter={"source_hidden": true}
 // Drawing: the architecture, and one read
 sketch("The master knows where the chunks are; the chunkservers hold the data", "client master", "cs1 cs2 cs3 cs4")
+        .icon("client", "person")
         .subtitle("one read from the file /web, which consists of the chunks A to D")
         .role("cs1 cs2 cs3 cs4", "chunkserver")
         .holds("client", "wants offset 200 MB").holds("master", "/web = A B C D")
@@ -297,7 +298,8 @@ Sketch drawChunks(Run<?> run) {
     String name = client.job.name(), request = "append " + client.job.blocks() + " blocks", home = "chunk" + client.chunk;
     int padding = Collections.frequency(((Primary) run.node(1)).chunk(0).blocks(), Chunk.GAP);
     String fate = client.chunk == 0 ? "fits into the first chunk" : "does not fit, so all of it goes into the next chunk";
-    var drawn = sketch(name + "'s record " + fate, name, "chunk0 chunk1").icon("chunk0 chunk1", "disk").follow(name, "padding", "records")
+    var drawn = sketch(name + "'s record " + fate, name, "chunk0 chunk1").icon("chunk0 chunk1", "disk").icon(name, "person")
+            .follow(name, "padding", "records")
             .subtitle("two chunks of one file; each stands for its primary and secondaries").holds("chunk1", "empty");
     if (client.chunk > 0) drawn = drawn.arrow(name, "chunk0", request, name + " asks the primary of the file’s last chunk.")
             .arrow("chunk0", name, "try the next chunk", "There is too little room, so the primary pads the chunk.")
@@ -425,6 +427,7 @@ grade("20-append", MyPrimary.class)
 // %% jupyter={"source_hidden": true}
 // Drawing: the data flow and the control flow of one append
 sketch("The data travels along a chain, and the primary only says where to put it", "client master", "cs2 cs1 cs3")
+        .icon("client", "person")
         .subtitle("one record append: thick arrows carry the data, and thin ones are control messages")
         .role("cs1", "primary").role("cs2 cs3", "secondary")
         .arrow("client", "master", "which servers?",
@@ -799,7 +802,7 @@ class MiniChunkserver extends GfsNode {
 // block 1. After two seconds without a response, it forgets its cached locations and tries again.
 
 // %%
-class MiniClient extends GfsNode {
+class MiniClient extends GfsNode implements ClientNode {
     record Op(int second, Write write) {}                    // write is null for a read
     record Begin() {}
     record Timeout() {}

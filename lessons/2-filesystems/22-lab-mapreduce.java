@@ -625,6 +625,7 @@ grade("22-master", MyMaster.class)
 // %% jupyter={"source_hidden": true}
 // Drawing: the architecture
 sketch("The master assigns tasks and names the result; it never sees the data", "user", "master", "w1 w2")
+        .icon("user", "person")
         .subtitle("a sketch of one map task and one reduce task of a job")
         .role("user", "and shared files").role("master", "you write this").role("w1", "runs a map task").role("w2", "runs a reduce task")
         .arrow("user", "master", "Submit", "The user submits a job with M map tasks and R parts.")

@@ -185,6 +185,7 @@ tasks(bySplitting).title("The same job with " + (splits + 1) + " ranges")
 // %% jupyter={"source_hidden": true}
 // Drawing: the architecture of Colossus
 sketch("Colossus divides the master’s work among curators, Bigtable and custodians", "client", "curator D1 D2", "Bigtable custodian")
+        .icon("client", "person")
         .subtitle("a sketch of one write, with two of the many D servers")
         .role("client", "a library").role("curator custodian", "one of many").role("Bigtable", "on many servers").role("D1 D2", "disks")
         .arrow("client", "curator", "create", "To create or open a file, the client asks one of many curators.")
@@ -592,6 +593,7 @@ assert tea(crawl(TeaCounter::new, v1, v2).run(ms(180))) == 4 : "rule 1";
 // %% jupyter={"source_hidden": true}
 // Drawing: one transaction
 sketch("Step 5 alone decides whether the transaction has happened", "oracle", "client", "A B")
+        .icon("client", "person")
         .subtitle("a sketch; each step on a row is atomic, and replies are not shown")
         .role("oracle", "issues timestamps").role("client", "a worker").role("A", "primary").role("B", "secondary")
         .arrow("oracle", "client", "start = 1", "The client gets a start timestamp, and does its reads.")

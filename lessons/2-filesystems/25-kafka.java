@@ -127,6 +127,7 @@ chart("Jobs completed since the start").x("time (s)").y("jobs")
 // Drawing: the architecture
 sketch("Each group gets every message; within a group, each partition has one reader",
         "producer", "broker0 broker1", "c1 c2 c3", "coordinator")
+        .icon("c1 c2 c3", "person")
         .subtitle("a sketch of one topic with two partitions, read by two consumer groups")
         .role("broker0", "partition 0").role("broker1", "partition 1").role("c1 c2", "billing group").role("c3", "archive group")
         .holds("producer", "keys a and b").holds("broker0", "b1 b2 b3").holds("broker1", "a1 a2 a3")

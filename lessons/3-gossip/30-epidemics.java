@@ -572,6 +572,7 @@ showConflict(conflict(4))
 // %% jupyter={"source_hidden": true}
 // Drawing: one update reaches B by push and C by pull
 sketch("One update reaches B by push, and C by pull", "client", "A B C")
+        .icon("client", "person")
         .subtitle("every site has its own copy; at first, all hold milk with timestamp 3").role("A B C", "site")
         .arrow("client", "A", "Write(tea)", "A client writes at any site. A stores tea, with its clock's time: 8.")
         .arrow("A", "client", "WriteOk", "A acknowledges without asking any other site.")

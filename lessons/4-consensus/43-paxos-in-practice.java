@@ -261,7 +261,7 @@ class Replica extends Node<Object> {
 
 // %% jupyter={"source_hidden": true}
 // Helpers: cell(workers, maxBatch, disk), three replicas and clients that write in a loop; speed(…), their writes per second
-class Worker extends Node<Object> {
+class Worker extends Node<Object> implements ClientNode {
     int done;
     @Override protected void start() { send(members().getFirst(), new Replica.Put("x", 1)); }
     @Override protected void receive(NodeId master, Object response) { done++; send(master, new Replica.Put("x", done + 1)); }

@@ -249,7 +249,7 @@ class OtherServer extends Node<Object> {
         send(from, new Confirmed(request.round()));
     }
 }
-class WebServer extends Node<Object> {
+class WebServer extends Node<Object> implements ClientNode {
     boolean told, fooled;
 
     @Override protected void start() { send(members().getFirst(), new Lookup(1)); }

@@ -97,7 +97,7 @@ class Storage extends Node<Object> implements Locking {
         if (msg instanceof Write write) { file = write.text(); send(from, new Written()); }
     }
 }
-class Editor extends Node<Object> implements Locking {
+class Editor extends Node<Object> implements Locking, ClientNode {
     int token;
     String saved = "";                               // my line, once acknowledged
 
@@ -339,7 +339,7 @@ class ChubbyMaster extends Node<Object> implements Chubby {
 
 // %% jupyter={"source_hidden": true}
 // Our model of Chubby: a client, whose application reads one file every second
-class ChubbyClient extends Node<Object> implements Chubby {
+class ChubbyClient extends Node<Object> implements Chubby, ClientNode {
     Status status;
     String file = "none";                            // the cached copy
 
@@ -592,7 +592,7 @@ class ZooServer extends Node<Object> implements Zoo {
 
 // %% jupyter={"source_hidden": true}
 // Helpers: ZooClient sends a list of requests without waiting; ensemble(ann, bob) sets up a search; zooCards describes its picture
-class ZooClient extends Node<Object> implements Zoo {
+class ZooClient extends Node<Object> implements Zoo, ClientNode {
     record PhoneCall() {}
     final String server;
     final List<Object> requests;
@@ -978,7 +978,7 @@ class BusyServer extends Node<Object> {
         else after(Work.compute(cost), new Worked(from));
     }
 }
-class BusyClient extends Node<Object> {
+class BusyClient extends Node<Object> implements ClientNode {
     final int targets;
     int answered;
     BusyClient(int targets) { this.targets = targets; }

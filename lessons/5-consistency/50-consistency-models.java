@@ -157,6 +157,7 @@ grade("50-register-checker", MyChecker.class)
 // %% jupyter={"source_hidden": true}
 // Drawing: one write to a register with three replicas
 sketch("A write asks a majority for its versions, then stores a newer one on a majority", "Ann", "s1", "s2 s3")
+        .icon("Ann", "person")
         .subtitle("s1 counts itself, so one more replica makes a majority")
         .role("s1", "coordinator").holds("s1 s2", "now v2: 31").holds("s3", "still v1: 12").follow("31")
         .arrow("Ann", "s1", "write 31", "Ann asks any replica.")

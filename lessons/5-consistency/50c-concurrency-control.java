@@ -30,6 +30,7 @@ lesson("50c-concurrency-control", "0.1")
 // %% jupyter={"source_hidden": true}
 // Drawing: two transfers in opposite directions
 sketch("Each server sees an ordinary queue, and neither transfer ever ends", "Ann", "A B", "Bob")
+        .icon("Ann Bob", "person")
         .subtitle("two transfers in opposite directions")
         .role("Ann", "from x to y").role("Bob", "from y to x").holds("A", "x: Bob waits for Ann").holds("B", "y: Ann waits for Bob")
         .arrow("Ann", "A", "lock x", "Ann gets the lock on x.")
@@ -51,6 +52,7 @@ sketch("Each server sees an ordinary queue, and neither transfer ever ends", "An
 // %% jupyter={"source_hidden": true}
 // Drawing: the path of one transaction
 sketch("One transaction: read, prepare, commit", "client", "A B")
+        .icon("client", "person")
         .role("client", "buffers its writes").role("A B", "shard").holds("A", "stores x").holds("B", "stores y")
         .arrow("client", "A", "Read x", "The client reads x “for update”: it intends to write it. The shard may make it wait.")
         .arrow("client", "B", "Read y", "With the value of x in hand, it reads y, and computes the new values.")
@@ -152,7 +154,7 @@ class Locking extends Store {
 
 // %% jupyter={"source_hidden": true}
 // The client: it runs plans such as "update x, read y", and retries each until it commits
-class Teller extends Node<Object> {
+class Teller extends Node<Object> implements ClientNode {
     record Done(Txn txn, long end, List<List<Object>> steps) {}
     final transient Iterator<String> plans;
     final transient List<Done> done = new ArrayList<>();
@@ -335,6 +337,7 @@ locks(restless).between(ms(0), ms(70))
 // %% jupyter={"source_hidden": true}
 // Drawing: the two transfers under wound-wait
 sketch("Wound-wait: B settles the conflict without asking A", "Ann", "A B", "Bob")
+        .icon("Ann Bob", "person")
         .role("Ann", "older, holds x").role("Bob", "younger, holds y").holds("A", "stores x").holds("B", "stores y")
         .arrow("Bob", "A", "Read x", "Bob is younger than the holder, so he waits.")
         .arrow("Ann", "B", "Read y", "Ann is older than the holder, who has not yet prepared.")

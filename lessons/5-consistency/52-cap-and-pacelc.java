@@ -19,6 +19,7 @@ lesson("52-cap-and-pacelc", "0.1")
 // %% jupyter={"source_hidden": true}
 // Drawing: Asia's dilemma
 sketch("Ann has booked the last room, but Asia cannot know that", "Ann", "Europe", "Asia", "Bob")
+        .icon("Ann Bob", "person")
         .subtitle("two servers, each with a copy of the data").holds("Europe", "room is booked").holds("Asia", "room is empty")
         .arrow("Ann", "Europe", "book it", "Ann books the last room.")
         .arrow("Europe", "Ann", "ok", "Europe confirms the booking.")
@@ -59,6 +60,7 @@ sketch("Ann has booked the last room, but Asia cannot know that", "Ann", "Europe
 // Drawing: the two runs of the proof
 sketch("Asia receives the same messages in both runs, so it gives the same answer",
         "Ann1 Ann2", "Europe1 Europe2", "Asia1 Asia2", "Bob1 Bob2")
+        .icon("Ann1 Ann2 Bob1 Bob2", "person")
         .subtitle("in run 1, Ann does nothing · in run 2, she books the room")
         .arrow("Bob1", "Asia1", "read", "Run 1: Bob reads.")
         .arrow("Asia1", "Bob1", "empty", "Asia gives the only correct answer.")
@@ -619,6 +621,7 @@ quadrants(new MyClassifier())
 // %% jupyter={"source_hidden": true}
 // Drawing: three regions, and the path of one write
 sketch("Clients talk to their own region; only the servers talk across an ocean", "Bob Asia", "Ann Europe", "Cleo America")
+        .icon("Bob Ann Cleo", "person")
         .subtitle("each region has a client and a server; one write by Bob")
         .role("Ann", "client in Europe").role("Bob", "client in Asia").role("Cleo", "client in America")
         .role("Europe", "primary").role("Asia America", "replica").holds("Europe", "data and log").holds("Asia America", "copy of both")

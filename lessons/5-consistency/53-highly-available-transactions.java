@@ -78,7 +78,7 @@ class Eager extends AtomicServer {
 
 // %% jupyter={"source_hidden": true}
 // Helpers: a Payer commits a transfer from Ann to Bob; the Clerk reads Ann's balance, then Bob's
-class Payer extends Node<Object> {
+class Payer extends Node<Object> implements ClientNode {
     final int server, number, euros;
     Payer(int server, int number, int euros) { this.server = server; this.number = number; this.euros = euros; }
     @Override protected void start() { put("Ann", 100 - euros); put("Bob", 100 + euros); }
@@ -87,7 +87,7 @@ class Payer extends Node<Object> {
     }
     @Override protected void receive(NodeId from, Object message) {}
 }
-class Clerk extends Node<Object> {
+class Clerk extends Node<Object> implements ClientNode {
     record Begin() {}
     final int annAt, bobAt;
     Integer ann, total;

@@ -17,7 +17,7 @@ lesson("55-eventual-consistency", "0.1")
 record Buy(String booking) {}
 record Reply(String text) {}
 record Report(List<String> bookings) {}
-class Passenger extends Node<Object> {             // asks one desk, then the other if no reply comes
+class Passenger extends Node<Object> implements ClientNode {             // asks one desk, then the other if no reply comes
     int desk, at;
     String has;
     Passenger(int desk, int at) { this.desk = desk; this.at = at; }

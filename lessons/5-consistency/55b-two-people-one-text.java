@@ -74,6 +74,7 @@ naive.title("Two editors that send positions")
 // %% jupyter={"source_hidden": true}
 // Drawing: each person edits a local replica
 sketch("Each replica applies an edit first, and sends it afterwards", "Ann Bob", "laptop phone")
+        .icon("Ann Bob", "person")
         .subtitle("a server may relay the messages, but it has nothing to decide").role("Ann Bob", "person").role("laptop phone", "replica")
         .holds("laptop phone", "the whole text")
         .arrow("Ann", "laptop", "types A", "Ann's replica shows her edit immediately.")
@@ -191,7 +192,7 @@ fractions.title("Two editors that send permanent ids")
 
 // %% jupyter={"source_hidden": true}
 // Helper: a node with an editor that starts from "BC". It notes which edits it has applied, and how many came before their causes
-class Person<M> extends Node<Object> {
+class Person<M> extends Node<Object> implements ClientNode {
     record Key() {}
     record Sent(String name, Object edit, List<String> past) {}
     Editor<M> editor;

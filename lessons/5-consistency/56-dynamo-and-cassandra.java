@@ -319,14 +319,14 @@ knob("position of the key", 0, 99, key -> ring(key)).at(7)
 Sketch worstCase(int n, int r, int w) {
     String setting = "N = %d, R = %d, W = %d".formatted(n, r, w);
     if (n > 6 || Math.min(r, w) < 1 || Math.max(r, w) > n) {
-        return sketch("Choose N up to 6, and R and W from 1 to N", "Ann", "Bob").subtitle(setting);
+        return sketch("Choose N up to 6, and R and W from 1 to N", "Ann", "Bob").icon("Ann Bob", "person").subtitle(setting);
     }
     var replicas = Stream.of("A", "B", "C", "D", "E", "F").limit(n).toList();
     var written = replicas.stream().limit(w).toList();
     var asked = replicas.reversed().stream().limit(r).toList().reversed();
     var both = asked.stream().filter(written::contains).toList();
     var drawing = sketch(both.isEmpty() ? "R + W ≤ N: the read can miss the write" : "R + W > N: the read must meet the write",
-            "Ann", String.join(" ", replicas), "Bob").follow("book").subtitle(setting);
+            "Ann", String.join(" ", replicas), "Bob").icon("Ann Bob", "person").follow("book").subtitle(setting);
     for (String replica : replicas) drawing = drawing.holds(replica, written.contains(replica) ? "book" : "empty");
     for (String replica : written) drawing = drawing.arrow("Ann", replica, "write book", replica + " stores Ann's write.");
     for (String replica : asked) {
@@ -374,6 +374,7 @@ worstCase(replicas, toRead, toWrite)
 // %% jupyter={"source_hidden": true}
 // Drawing: a write goes to substitutes, and a read misses it
 sketch("Ann's write is acknowledged and R + W > N, yet Bob misses the book", "A", "D E", "B C", "Bob")
+        .icon("Bob", "person")
         .subtitle("N = 3, R = 2, W = 2").role("A B C", "replica").role("D E", "substitute").partition("D E", "B C")
         .holds("A D E", "book").holds("B C Bob", "empty").follow("book").violation("Bob", "Stale read")
         .arrow("A", "D", "book, for B", "A stores Ann's write, but cannot reach B, so it turns to D.")

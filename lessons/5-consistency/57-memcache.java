@@ -33,7 +33,7 @@ lesson("57-memcache", "0.1")
 
 // %% jupyter={"source_hidden": true}
 // Helpers: race(cache, writeAt, setDelay), a run with one reader and one writer; isStale(nodes), whether cache and database disagree
-class Scripted extends Web {
+class Scripted extends Web implements ClientNode {
     record Act(int at) {}
     final int writeAt;                                                      // negative for a reader
     Scripted(int writeAt) { this.writeAt = writeAt; }
@@ -116,6 +116,7 @@ drawRace(slowSet)
 // %% jupyter={"source_hidden": true}
 // Drawing: a read that misses, and a write (after figure 1 of the paper)
 sketch("The web servers do the work: caches never talk to each other", "cache1 cache2", "reader writer", "database")
+        .icon("reader writer", "person")
         .subtitle("a sketch of a read that misses, and then a write; the key k hashes to cache1")
         .role("reader writer", "web server").role("cache1 cache2", "memcached").role("database", "MySQL")
         .holds("cache1", "in charge of k, m, …").holds("cache2", "in charge of j, n, …").holds("database", "all data, on disk")
@@ -263,8 +264,8 @@ drawRace(guarded)
 // for two readers and two writers. Whenever no message is left in flight, the cache must be empty or agree with the database.
 
 // %%
-class Reader extends WebServer { @Override protected void start() { read(1); } }
-class Writer extends WebServer { @Override protected void start() { write(1); } }
+class Reader extends WebServer implements ClientNode { @Override protected void start() { read(1); } }
+class Writer extends WebServer implements ClientNode { @Override protected void start() { write(1); } }
 
 Exploration<Node<?>> search(Supplier<Cache> cache, int readers, int writers) {
     return explore(1, () -> new Database(ms(0))).with(1, cache)

@@ -18,7 +18,7 @@ lesson("58-spanner", "0.1")
 
 // %% jupyter={"source_hidden": true}
 // Helpers: Ann, Bob, their timestamps, and words for their messages
-class Ann extends Node<Object> {
+class Ann extends Node<Object> implements ClientNode {
     record PhoneCall() {}                              // carries no timestamp
     long stamp;
     @Override protected void start() { after(ms(10), "buy"); }
@@ -27,7 +27,7 @@ class Ann extends Node<Object> {
         else send(members().getFirst(), new Commit("card"));
     }
 }
-class Bob extends Node<Object> {
+class Bob extends Node<Object> implements ClientNode {
     long stamp;
     List<String> report = List.of();
     final int paysAt, readsAt;                         // the numbers of two servers
@@ -346,6 +346,7 @@ grade("58-commit-wait", MyLeader.class)
 // %% jupyter={"source_hidden": true}
 // Drawing: one sale in a Paxos group
 sketch("Shop A is really three replicas, in three data centres", "Ann", "A1", "A2 A3").subtitle("shop B is another such group")
+        .icon("Ann", "person")
         .role("A1", "leader").role("A2 A3", "follower")
         .arrow("Ann", "A1", "buy card", "Ann sends her write to the leader, which picks timestamp 18.")
         .arrow("A1", "A2", "card @18", "The leader sends the log entry to one follower.")
@@ -387,6 +388,7 @@ sketch("Shop A is really three replicas, in three data centres", "Ann", "A1", "A
 // %% jupyter={"source_hidden": true}
 // Drawing: two-phase commit across two Paxos groups
 sketch("Both shops apply Bob's purchase at the same timestamp", "Bob", "A1 B1", "A2-A3 B2-B3")
+        .icon("Bob", "person")
         .subtitle("A1 and B1 lead the two groups; the followers' replies are left out")
         .role("Bob", "client").role("A1", "coordinator").role("B1", "participant").role("A2-A3 B2-B3", "followers")
         .arrow("Bob", "A1", "buy both", "Bob asks A1 to commit. A1 takes the write lock.")
@@ -457,6 +459,7 @@ grade("58-commit-wait", MyLeader.class)
 // %% jupyter={"source_hidden": true}
 // Drawing: an audit reads both shops at one timestamp, while Bob buys
 sketch("Bob buys in the middle of the audit, which still finds 5 and 5", "audit", "shopA shopB", "Bob")
+        .icon("Bob", "person")
         .subtitle("each shop keeps two versions of its stock").role("audit", "reads @14")
         .role("shopA", "5 lamps @10").holds("shopA", "4 lamps @20").role("shopB", "5 bulbs @10").holds("shopB", "4 bulbs @20")
         .arrow("shopA", "audit", "5 lamps", "The audit reads shop A at timestamp 14.")

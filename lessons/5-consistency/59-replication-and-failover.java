@@ -21,6 +21,7 @@ lesson("59-replication-and-failover", "0.1")
 // %% jupyter={"source_hidden": true}
 // Drawing: a failover that loses a write
 sketch("No server crashes, yet Ann's write is lost", "Ann", "n1 controller", "n3 n2").subtitle("n1 cannot reach the controller or n2")
+        .icon("Ann", "person")
         .role("n1", "old primary").role("n2", "new primary").role("n3", "backup")
         .things("A B").holds("n1", "A B").holds("n2 n3", "A").follow("B")
         .arrow("Ann", "n1", "write B", "All three servers have write A. Ann now writes B.")
@@ -82,7 +83,7 @@ class Member extends Node<Object> implements WriteMessages {
     void toOtherServers(Object msg) { for (NodeId server : servers()) if (!server.equals(id())) send(server, msg); }
     @Override protected void receive(NodeId from, Object msg) {}
 }
-class Ann extends Member {
+class Ann extends Member implements ClientNode {
     record Due(int number) {}
     final int[] times;
     NodeId primary = servers().getFirst();
@@ -611,7 +612,7 @@ Run<Node<?>> carelessFailover() {
         @Override protected void look() { if (now().equals(ms(400))) promote(servers().get(1), 2); }
         @Override protected void fenced(NodeId server, int epoch, int end) {}
     }
-    class Writer extends Node<Object> {
+    class Writer extends Node<Object> implements ClientNode {
         @Override protected void start() { after(ms(10), "A"); after(ms(350), "B"); after(ms(450), "C"); }
         @Override protected void receive(NodeId from, Object msg) {
             if (msg instanceof String value) send(members().get(value.equals("C") ? 2 : 1), new Server.Write(value));

@@ -86,6 +86,7 @@ timeline(race(Relay::new, 0), Model.LINEARIZABLE)
 // %% jupyter={"source_hidden": true}
 // Drawing: a write and a read
 sketch("Writes enter at the head; replies and reads are the tail's job", "Ann Bob", "n0 n1 n2")
+        .icon("Ann Bob", "person")
         .role("Ann Bob", "client").role("n0", "head").role("n1", "middle").role("n2", "tail")
         .arrow("Ann", "n0", "Write", "Ann sends a write to the head, which numbers it and applies it.")
         .arrow("n0", "n1", "Update", "The head forwards the result.")

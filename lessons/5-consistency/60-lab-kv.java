@@ -55,6 +55,7 @@ loseFirstReply(cafe(Listing::new).latency(constant(ms(5))).seed(78).run()).logs(
 // %% jupyter={"source_hidden": true}
 // Drawing: the architecture
 sketch("Every request goes through Raft’s log before it gets a reply", "client", "store0 store1 store2", "raft0 raft1 raft2")
+        .icon("client", "person")
         .subtitle("each server has a store and a Raft; server 1 leads")
         .role("store0 store1 store2", "you write this").role("raft0 raft2", "follower").role("raft1", "leader")
         .holds("client", "numbers its requests").holds("store0 store1 store2", "the map").holds("raft0 raft1 raft2", "log on disk")

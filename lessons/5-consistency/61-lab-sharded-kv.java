@@ -111,6 +111,7 @@ speedChart(ms(2),                          // the leader's time per request
 // %% jupyter={"source_hidden": true}
 // Drawing: the architecture
 sketch("The controller decides who owns a shard; clients go straight to the owner", "controller", "group1 group2 group3", "client")
+        .icon("client", "person")
         .subtitle("each group is a replicated store with its own leader and its own log").role("group1 group2 group3", "3 Raft servers")
         .holds("controller", "all configurations").holds("client", "caches a configuration")
         .holds("group1", "shards 0 to 3").holds("group2", "shards 4 to 7").holds("group3", "shards 8 to 11")

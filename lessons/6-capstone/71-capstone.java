@@ -76,6 +76,7 @@ failingRuns(Hasty::new, runs, 1, 2)                             // numbers of cl
 // %% jupyter={"source_hidden": true}
 // Drawing: the parts of a tester
 sketch("A tester generates a run, judges it, and simplifies it if it fails", "generator", "nemesis clients", "system checker", "shrinker")
+        .icon("clients", "person")
         .subtitle("one round; the next begins with another seed")
         .role("generator", "draws from a seed").role("clients", "record the history").role("nemesis", "injects faults")
         .role("system", "under test").role("checker", "knows the property").role("shrinker", "removes faults")
@@ -226,7 +227,7 @@ class Store extends Node<Object> {
 // operations never overlap, so the checker needs no search: every read must return the value of the write before it.
 
 // %%
-class User extends Node<Object> {
+class User extends Node<Object> implements ClientNode {
     record Done(boolean isWrite, int value) {}
     record Timeout() {}
     final List<Done> history = new ArrayList<>();

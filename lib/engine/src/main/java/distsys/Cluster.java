@@ -132,11 +132,13 @@ public final class Cluster<N extends Node<?>> {
     }
 
     /**
-     * As {@link #with}, for nodes that act as clients: they reach both sides of a {@link #split}, and random faults spare them. Example:
-     * {@code cluster(3, Chatter::new).withClients(2, Server::new)}
+     * As {@link #with}, for nodes that act as clients: they reach both sides of a {@link #split}, random faults spare them, and pictures
+     * draw them as people. Example: {@code cluster(3, Chatter::new).withClients(2, Server::new)}
      */
     public Cluster<Node<?>> withClients(int n, Supplier<? extends Node<?>> factory) {
-        return with(n, new Clients(factory));
+        var clients = new ArrayList<>(settings.clients());
+        for (int i = 0; i < n; i++) clients.add(factories.size() + i);
+        return set(settings.withClients(clients)).with(n, factory);
     }
 
     /**
@@ -837,17 +839,11 @@ public final class Cluster<N extends Node<?>> {
     }
 
     private Splits splits() {
-        return new Splits(IntStream.range(0, factories.size()).filter(i -> makesServers(factories.get(i))).boxed().toList());
+        return new Splits(IntStream.range(0, factories.size()).filter(this::isServer).boxed().toList());
     }
 
-    private static boolean makesServers(Supplier<?> factory) {
-        return !(factory instanceof Scripted || factory instanceof Clients);
-    }
-
-    private record Clients(Supplier<? extends Node<?>> factory) implements Supplier<Node<?>> {
-        @Override public Node<?> get() {
-            return factory.get();
-        }
+    private boolean isServer(int index) {
+        return !(factories.get(index) instanceof Scripted || settings.clients().contains(index));
     }
 
     /** Makes clients. */

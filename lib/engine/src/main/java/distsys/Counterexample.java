@@ -9,6 +9,8 @@ import distsys.run.explore.Program;
 import distsys.run.explore.State;
 import distsys.run.sim.Guide;
 import distsys.trace.Trace;
+import distsys.trace.TraceDetails;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -36,7 +38,9 @@ final class Counterexample<N extends Node<?>> implements Run.Source<N> {
         Outcome<N> o = Cluster.onVirtualThread(() -> Guide.<N>run(example, bounded, program.factories(),
                 now -> claim == null || claim.holds().test(State.of(now)) ? null : claim.name()));
         Trace t = o.trace();
-        var inSteps = new Trace(Map.of(Trace.EXPLORED, "with changes"), t.nodes(), t.events(), t.changes(), t.digest(), t.total());
+        var words = new LinkedHashMap<>(Map.of(Trace.EXPLORED, "with changes"));
+        words.putAll(TraceDetails.ofClients(t.nodes().stream().filter(id -> TraceDetails.clients(example).contains(id.name())).toList()));
+        var inSteps = new Trace(words, t.nodes(), t.events(), t.changes(), t.digest(), t.total());
         List<N> nodes = o.nodes().getLast() instanceof Asker ? o.nodes().subList(0, o.nodes().size() - 1) : o.nodes();
         return Run.of(o.with(inSteps, nodes), settings, this).repeatedBy(_ -> run(settings));
     }

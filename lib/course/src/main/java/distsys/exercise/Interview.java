@@ -1,6 +1,7 @@
 package distsys.exercise;
 
 import distsys.judge.grade.Trial;
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.FaultModel.Cue;
@@ -29,7 +30,7 @@ public final class Interview {
     /** What the client hears from whom, and the event of that. */
     public record Answer(NodeId from, Object said, Event heard) {}
 
-    private static class Client extends Node<Object> {
+    private static class Client extends Node<Object> implements ClientNode {
 
         private record Due(int which) {}
         private record Heard(NodeId from, Object said) {}
@@ -52,7 +53,7 @@ public final class Interview {
     }
 
     /** Takes its questions from a queue that is filled during the run. Only a timer can wake a node, so it polls. */
-    private static final class PollingClient extends Client {
+    private static final class PollingClient extends Client implements ClientNode {
 
         private record Poll() {}
 
@@ -93,7 +94,7 @@ public final class Interview {
     }
 
     /** Asks when a fault search cues it, and again and again after the last fault. */
-    private static final class CuedClient extends Client {
+    private static final class CuedClient extends Client implements ClientNode {
 
         private record Again() {}
 

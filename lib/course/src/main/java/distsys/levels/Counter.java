@@ -3,6 +3,7 @@ package distsys.levels;
 import static distsys.Lab.explore;
 
 import distsys.GameLevel;
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 
@@ -31,7 +32,7 @@ final class Counter {
         }
     }
 
-    static final class Adder extends Node<Object> {
+    static final class Adder extends Node<Object> implements ClientNode {
         int left;
 
         Adder(int additions) {

@@ -4,6 +4,7 @@ import static distsys.Lab.explore;
 
 import distsys.Exploration;
 import distsys.GameLevel;
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.see.play.NodeCard;
@@ -129,7 +130,7 @@ final class LeaderRead {
         }
     }
 
-    static final class Customer extends Node<Object> {
+    static final class Customer extends Node<Object> implements ClientNode {
         String confirmed = OLD, read;
 
         @Override protected void receive(NodeId from, Object message) {

@@ -4,6 +4,7 @@ import static distsys.Lab.explore;
 
 import distsys.Exploration;
 import distsys.GameLevel;
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.see.play.NodeCard;
@@ -67,7 +68,7 @@ final class LikeFilter {
         }
     }
 
-    static final class Fan extends Node<Object> {
+    static final class Fan extends Node<Object> implements ClientNode {
         boolean isDone;
 
         @Override protected void start() {

@@ -4,6 +4,7 @@ import static distsys.Lab.explore;
 
 import distsys.Exploration;
 import distsys.GameLevel;
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.see.play.NodeCard;
@@ -119,7 +120,7 @@ final class QuorumRead {
         }
     }
 
-    static final class Reader extends Node<Object> {
+    static final class Reader extends Node<Object> implements ClientNode {
         final List<Integer> told = new ArrayList<>();
         boolean isWaiting;
 

@@ -1,9 +1,9 @@
 package distsys.game;
 
-import distsys.run.Halt;
 import distsys.run.explore.HandlerTable;
 import distsys.run.explore.Label;
 import distsys.trace.Canon;
+import distsys.trace.Detail;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -117,7 +117,7 @@ public final class Effects {
         sends.addAll(restart.sends());
         costs.add(Position.CRASHES);
         String crash = brief(label.kind() == Label.Kind.CRASH ? label.payload() : label.wrong());
-        if (crash.equals(Halt.BEFORE_SYNC) && !table.disk(entry.next()).equals(table.disk(state))) crash = "between syncs";
+        if (crash.equals(new Detail.BeforeSync().text()) && !table.disk(entry.next()).equals(table.disk(state))) crash = "between syncs";
         return new Effect(event, crash + ordinal, timer, restart.next(), sends, costs, List.of(label, restart.label()),
                 restart.failure());
     }

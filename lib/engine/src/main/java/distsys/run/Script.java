@@ -1,6 +1,7 @@
 package distsys.run;
 
 import distsys.model.Client;
+import distsys.model.ClientNode;
 import distsys.model.Draws;
 import distsys.model.Lifecycle;
 import distsys.model.Node;
@@ -23,7 +24,7 @@ import java.util.function.Predicate;
  * <p>A script that crashes stops where it is, and none of its {@code finally} blocks run. After a restart it begins again, unless it had
  * ended.
  */
-public final class Script extends Node<Object> implements AutoCloseable {
+public final class Script extends Node<Object> implements ClientNode, AutoCloseable {
 
     /** The end of the time for which a call or a pause waits, by its number among them, from 1. Every engine sets this timer, so that each can follow another's trace. */
     public record Wake(long waiting) {}

@@ -6,9 +6,11 @@ import distsys.trace.Plural;
 import distsys.trace.Times;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Everything but the program that a simulated run depends on. */
 public final class Settings extends Copyable<Settings> {
@@ -33,6 +35,7 @@ public final class Settings extends Copyable<Settings> {
     private Duration skew = Duration.ZERO;
     private double drift;
     private List<Fault> faults = List.of();
+    private Set<Integer> clients = Set.of();
     private Duration until;
     private long events = EVENTS;
     private boolean hasOwnBudget, changing;
@@ -181,6 +184,15 @@ public final class Settings extends Copyable<Settings> {
         var all = new ArrayList<Fault>(faults);
         all.addAll(more);
         return withFaults(all);
+    }
+
+    /** The indices of the nodes that were added as clients. The trace names them; nothing that happens depends on it. */
+    public Set<Integer> clients() {
+        return clients;
+    }
+
+    public Settings withClients(Collection<Integer> clients) {
+        return with(copy -> copy.clients = Set.copyOf(clients));
     }
 
     /** The run ends at this time; null: when nothing is left to happen. */

@@ -281,7 +281,7 @@ public final class SpaceTime extends Copyable<SpaceTime> implements Shown {
         var events = new ArrayList<Event>();
         for (Event e : trace.events()) {
             boolean message = e.kind() == Kind.SEND || e.kind() == Kind.DELIVER || e.kind() == Kind.DROP;
-            events.add(message ? new Event(e.seq(), e.time(), e.node(), e.kind(), e.cause(), e.from(), e.to(), words.apply(e.payload())) : e);
+            events.add(message ? e.withPayload(words.apply(e.payload())) : e);
         }
         return showing(new Trace(trace.settings(), trace.nodes(), events, trace.changes(), trace.clocks(), trace.digest(), trace.total()))
                 .withArguments();

@@ -1,6 +1,8 @@
 package distsys.trace;
 
 import distsys.model.NodeId;
+import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * One thing that happened.
@@ -13,11 +15,42 @@ import distsys.model.NodeId;
  * @param from    the sender of a message, else null
  * @param to      the receiver of a message, else null
  * @param payload canonical text of the message, timer or line; empty if there is none
+ * @param detail  the facts of a fault's event, whose payload only puts them into words; {@link Detail#NONE} for all other events
  */
-public record Event(long seq, long time, NodeId node, Kind kind, long cause, NodeId from, NodeId to, String payload) {
+public record Event(long seq, long time, NodeId node, Kind kind, long cause, NodeId from, NodeId to, String payload, Detail detail) {
 
     /** {@link #cause} of an event that nothing in the trace led to. */
     public static final long NONE = -1;
+
+    /** An event as a file has it. */
+    public Event(long seq, long time, NodeId node, Kind kind, long cause, NodeId from, NodeId to, String payload) {
+        this(seq, time, node, kind, cause, from, to, payload, DetailText.read(kind, payload));
+    }
+
+    /** An event that has no message, timer or line. */
+    public static Event of(long seq, long time, NodeId node, Kind kind, Detail detail) {
+        return new Event(seq, time, node, kind, NONE, null, null, detail.text(), detail);
+    }
+
+    /** The same event with other words for its message, timer or line. */
+    public Event withPayload(String text) {
+        return new Event(seq, time, node, kind, cause, from, to, text, detail);
+    }
+
+    /** The same event among nodes that are numbered differently. @param ids is also given null, for no node */
+    public Event among(UnaryOperator<NodeId> ids) {
+        return new Event(seq, time, ids.apply(node), kind, cause, ids.apply(from), ids.apply(to), payload, detail);
+    }
+
+    /** Those of a {@link Kind#CUT} or a {@link Kind#HEAL}. A heal without any ends every partition. */
+    public Sides sides() {
+        return detail instanceof Sides sides ? sides : new Sides(List.of(List.of()), false);
+    }
+
+    /** Whether this is a crash inside a handler. */
+    public boolean isHalt() {
+        return detail instanceof Detail.Halt;
+    }
 
     /** The message's type: {@code Hello} of {@code Hello(clock=3)}. */
     public String type() {
@@ -38,5 +71,11 @@ public record Event(long seq, long time, NodeId node, Kind kind, long cause, Nod
     /** True for an event that a message travelled to or from. */
     public boolean isMessage() {
         return from != null && to != null;
+    }
+
+    /** Without the detail, which the payload repeats. */
+    @Override public String toString() {
+        return "Event[seq=" + seq + ", time=" + time + ", node=" + node + ", kind=" + kind + ", cause=" + cause + ", from=" + from
+                + ", to=" + to + ", payload=" + payload + "]";
     }
 }

@@ -4,7 +4,7 @@ package distsys.trace;
  * One fault of a run, from the event at which it struck to the one that ended it.
  *
  * @param begin a crash, a pause, a cut or a {@link Kind#FAULT}
- * @param end   null if no event that was kept ends it
+ * @param end   null if no event that was kept ends it; the same event if it takes no time
  * @see Trace#faults
  */
 public record FaultInterval(Event begin, Event end) {

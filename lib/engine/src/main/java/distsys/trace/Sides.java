@@ -1,9 +1,7 @@
 package distsys.trace;
 
 import distsys.model.NodeId;
-import java.util.Arrays;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -12,11 +10,7 @@ import java.util.stream.Collectors;
  * @param groups   the names on each side
  * @param isOneWay whether it stops only the messages from an earlier side to a later one
  */
-public record Sides(List<List<String>> groups, boolean isOneWay) {
-
-    private static final Pattern BETWEEN_SIDES = Pattern.compile("/>|[/|]");
-    /** A trace that was written by hand may have {@code {A, B} | {C}}. */
-    private static final Pattern BETWEEN_NAMES = Pattern.compile("[\\s,{}\\[\\]]+");
+public record Sides(List<List<String>> groups, boolean isOneWay) implements Detail {
 
     public Sides {
         groups = groups.stream().map(List::copyOf).toList();
@@ -26,17 +20,8 @@ public record Sides(List<List<String>> groups, boolean isOneWay) {
         return new Sides(List.of(from, to), isOneWay);
     }
 
-    /** Those of a {@link Kind#CUT} or a {@link Kind#HEAL}. */
-    public static Sides of(Event event) {
-        String text = event.payload();
-        return new Sides(Arrays.stream(BETWEEN_SIDES.split(text, -1))
-                .map(side -> BETWEEN_NAMES.splitAsStream(side).filter(name -> !name.isEmpty())
-                        .toList())
-                .toList(), text.contains("/>"));
-    }
-
-    /** The payload of such an event: {@code A B / C}, or {@code A /> B} if it works one way. */
-    public String text() {
+    /** {@code A B / C}, or {@code A /> B} if it works one way. */
+    @Override public String text() {
         return joined(" ", isOneWay ? " /> " : " / ").stripLeading();
     }
 

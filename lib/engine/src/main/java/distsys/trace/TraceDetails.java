@@ -3,6 +3,7 @@ package distsys.trace;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,19 +15,24 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 
 /**
- * What an engine knows about a run beyond its events: the class of each node, when each timer was due, and why each message was lost.
- * Runs that keep their nodes' fields record these among the {@linkplain Trace#settings settings}, so they are no part of the digest and
- * every format carries them. A trace may lack any of them, and an entry that cannot be read counts as missing.
+ * What an engine knows about a run beyond its events: who the clients are, the class of each node, when each timer was due, why each
+ * message was lost, and which were duplicates. Runs record these among the {@linkplain Trace#settings settings}, so they are no part
+ * of the digest and every format carries them. Classes, timers and losses are left out with the nodes' fields. A trace may lack any of them,
+ * and an entry that cannot be read counts as missing.
  *
  * <ul>
+ *   <li>{@code client nodes} has their names: {@code Ann Bob}.
  *   <li>{@code node classes} has each class with its number of nodes, in the order of the nodes:
  *       {@code Raft=5 Script=1}.
  *   <li>{@code timers due} has, for each timer that never fired, the event that set it and its
  *       deadline in nanoseconds: {@code 12=250000000}.
  *   <li>{@code lost because} has, for each lost message, the event and one of {@code network},
  *       {@code partition}, {@code down} and {@code chosen}: {@code 40=down}.
+ *   <li>{@code duplicates} has, for each duplicate that arrived, the event and which duplicate of
+ *       its message it is: {@code 41=1}.
  * </ul>
  */
 public final class TraceDetails {
@@ -44,7 +50,8 @@ public final class TraceDetails {
     }
 
     private static final String CLASSES = "node classes", DUE = "timers due", LOSSES = "lost because", UNKNOWN = "?";
-    private static final Set<String> KEYS = Set.of(CLASSES, DUE, LOSSES);
+    private static final String CLIENTS = "client nodes", DUPLICATES = "duplicates";
+    private static final Set<String> KEYS = Set.of(CLASSES, DUE, LOSSES, CLIENTS, DUPLICATES);
 
     private final List<String> classes = new ArrayList<>();
     private final Map<Long, Long> deadlines = new HashMap<>();
@@ -59,7 +66,20 @@ public final class TraceDetails {
         read(trace, LOSSES, (seq, word) -> losses.put(Long.valueOf(seq), Loss.valueOf(word.toUpperCase(Locale.ROOT))));
     }
 
-    /** Reads them, in time linear in the number of events. */
+    /** The names of the nodes that act for users. */
+    public static Set<String> clients(Trace trace) {
+        return Arrays.stream(trace.settings().getOrDefault(CLIENTS, "").split(" ")).filter(name -> !name.isEmpty())
+                .map(TraceText::plain).collect(Collectors.toSet());
+    }
+
+    /** By each event in which a duplicate arrived, which one of its message that was, from 1. */
+    public static Map<Long, Integer> duplicates(Trace trace) {
+        var duplicates = new HashMap<Long, Integer>();
+        read(trace, DUPLICATES, (seq, nth) -> duplicates.put(Long.valueOf(seq), Integer.valueOf(nth)));
+        return duplicates;
+    }
+
+    /** Reads the others, in time linear in the number of events. */
     public static TraceDetails of(Trace trace) {
         return new TraceDetails(trace);
     }
@@ -112,17 +132,32 @@ public final class TraceDetails {
      */
     public static Map<String, String> settings(List<? extends Node<?>> nodes, Map<Long, Long> deadlines, Map<Long, Loss> losses) {
         List<String> names = nodes.stream().map(node -> node == null ? UNKNOWN : Canon.name(node.getClass())).toList();
-        StringJoiner classes = new StringJoiner(" "), due = new StringJoiner(" "), lost = new StringJoiner(" ");
+        var classes = new StringJoiner(" ");
         for (int first = 0, end = 0; first < names.size(); first = end) {
             while (end < names.size() && names.get(end).equals(names.get(first))) end++;
             classes.add(names.get(first) + "=" + (end - first));
         }
-        new TreeMap<>(deadlines).forEach((seq, nanos) -> due.add(seq + "=" + nanos));
-        new TreeMap<>(losses).forEach((seq, loss) -> lost.add(seq + "=" + loss.name().toLowerCase(Locale.ROOT)));
         var settings = new LinkedHashMap<String, String>();
         if (!nodes.isEmpty()) settings.put(CLASSES, classes.toString());
-        if (!deadlines.isEmpty()) settings.put(DUE, due.toString());
-        if (!losses.isEmpty()) settings.put(LOSSES, lost.toString());
+        settings.putAll(byEvent(DUE, deadlines));
+        settings.putAll(byEvent(LOSSES, losses));
         return settings;
+    }
+
+    /** The same for {@link #clients}. */
+    public static Map<String, String> ofClients(List<NodeId> clients) {
+        return clients.isEmpty() ? Map.of() : Map.of(CLIENTS, clients.stream().map(TraceText::name).collect(Collectors.joining(" ")));
+    }
+
+    /** The same for {@link #duplicates}. */
+    public static Map<String, String> ofDuplicates(Map<Long, Integer> duplicates) {
+        return byEvent(DUPLICATES, duplicates);
+    }
+
+    private static Map<String, String> byEvent(String key, Map<Long, ?> values) {
+        if (values.isEmpty()) return Map.of();
+        var entries = new StringJoiner(" ");
+        new TreeMap<>(values).forEach((seq, value) -> entries.add(seq + "=" + value.toString().toLowerCase(Locale.ROOT)));
+        return Map.of(key, entries.toString());
     }
 }

@@ -30,10 +30,7 @@ final class Cast {
         }
         var places = new LinkedHashMap<NodeId, NodeId>();
         for (NodeId id : took) places.put(id, new NodeId(places.size(), id.name()));
-        var moved = new ArrayList<Event>();
-        for (Event e : events) {
-            moved.add(new Event(e.seq(), e.time(), places.get(e.node()), e.kind(), e.cause(), places.get(e.from()), places.get(e.to()), e.payload()));
-        }
+        List<Event> moved = events.stream().map(e -> e.among(places::get)).toList();
         return new Trace(whole.settings(), List.copyOf(places.values()), moved, Map.of(), whole.digest(), whole.total());
     }
 }

@@ -16,7 +16,6 @@ import distsys.Run;
 import distsys.model.NodeId;
 import distsys.model.Steps;
 import distsys.run.Fault;
-import distsys.run.Halt;
 import distsys.trace.Kind;
 import java.io.IOException;
 import java.time.LocalDateTime;
@@ -159,7 +158,7 @@ class HostNodeTest {
             n.whenIdle = n::noteMillis;
         }, 5, MILLISECONDS)).crash(0, ms(1), ms(100), 0).run(ms(50));
         assertEquals(List.of(), seen(run));
-        assertTrue(Halt.is(run.trace().keptOfKind(Kind.CRASH).getFirst()));
+        assertTrue(run.trace().keptOfKind(Kind.CRASH).getFirst().isHalt());
     }
 
     @Test void theExecutorCanBeClosedAfterACrashAndAtTheEnd() {

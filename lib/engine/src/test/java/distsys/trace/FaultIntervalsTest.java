@@ -16,6 +16,7 @@ import distsys.run.Fault;
 import distsys.see.text.Cut;
 import distsys.see.text.Down;
 import distsys.trace.TraceDetails.Loss;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -65,6 +66,38 @@ class FaultIntervalsTest {
                 .run().trace();
         assertEquals(List.of(new Down(100_000_000, 200_000_000, true),
                 new Down(200_000_000, 500_000_000, false)), Down.of(trace, NodeId.of(0)));
+    }
+
+    @Test void aPauseAfterACrashOutlastsTheEndOfOneBeforeIt() {
+        Trace trace = THREE.fault(new Fault.Pause(ms(100), ms(500), 0),
+                new Fault.Pause(ms(300), ms(800), 0)).crash(0, ms(200), ms(250)).run().trace();
+        assertEquals(new Down(300_000_000, 800_000_000, true),
+                Down.of(Trace.parse(trace.toText()), NodeId.of(0)).getLast());
+    }
+
+    @Test void aJumpTakesNoTimeAndAnArmedCrashEndsWithTheCrash() {
+        Trace trace = THREE.fault(new Fault.ClockJump(ms(50), 1, ms(5)),
+                new Fault.CrashInside(ms(90), ms(200), 0, 1)).run().trace();
+        assertEquals(List.of(List.of(50L, 50L), List.of(90L, 100L), List.of(100L, 200L)),
+                trace.faults().stream().map(f -> millis(f.begin().time(), f.endOr(-1))).toList());
+    }
+
+    @Test void aReplayFailsWhereAFaultOrAChangedMessageFailedTheRun() {
+        class Changing extends Node<List<String>> {
+            @Override protected void start() {
+                var words = new ArrayList<String>();
+                broadcast(words);
+                words.add("too late");
+            }
+
+            @Override protected void receive(NodeId from, List<String> words) {}
+        }
+        for (var failing : List.of(cluster(2, Changing::new),
+                THREE.fault(new Fault.ClockJump(ms(50), 1, ms(-60))))) {
+            var run = failing.run();
+            assertTrue(run.failed());
+            assertEquals(run.failure(), failing.replay(run.trace()).failure());
+        }
     }
 
     @Test void aReplaySkipsNoFaultForOneThatDidNothing() {

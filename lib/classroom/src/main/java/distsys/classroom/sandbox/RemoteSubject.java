@@ -457,7 +457,7 @@ final class RemoteSubject<T> implements Subject<T> {
             if (isFlood && characters > LONGEST) break;
             String text = e.kind() != Kind.FAIL ? foreignText(e.payload())
                     : FOREIGN.matcher(e.payload()).replaceAll(found -> Matcher.quoteReplacement(escapedText(found)));
-            events.add(text == null ? e : new Event(e.seq(), e.time(), e.node(), e.kind(), e.cause(), e.from(), e.to(), text));
+            events.add(text == null ? e : e.withPayload(text));
         }
         return new Trace(trace.settings(), trace.nodes(), events, java.util.Map.of(), trace.digest(), trace.total());
     }

@@ -1,5 +1,6 @@
 package distsys.algo.broadcast;
 
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.time.Duration;
@@ -7,7 +8,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** A client: tells the nodes of its side who their neighbours are, then values, each at its time. It does not wait for answers. */
-public final class Teller extends Node<Object> {
+public final class Teller extends Node<Object> implements ClientNode {
 
     /** A value, told to a node at a time of the client's clock. */
     public record Telling(Duration at, int node, int value) {}

@@ -2,10 +2,11 @@ package distsys.algo.cap;
 
 import distsys.algo.cap.Replica.Read;
 import distsys.algo.cap.Replica.Write;
+import distsys.model.ClientNode;
 import java.time.Duration;
 
 /** Wants the one seat that is left. The value is the name of whoever has it: looks, and writes his own name if there is none. */
-public final class Buyer extends Visitor {
+public final class Buyer extends Visitor implements ClientNode {
 
     private record Come() {}
 

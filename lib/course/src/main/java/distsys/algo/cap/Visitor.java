@@ -5,6 +5,7 @@ import distsys.algo.cap.Replica.Request;
 import distsys.algo.cap.Replica.Value;
 import distsys.algo.cap.Replica.Write;
 import distsys.algo.cap.Replica.Written;
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.trace.Times;
@@ -14,7 +15,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** Stands at the desk of one replica, asks one thing at a time, and remembers how it went. */
-public abstract class Visitor extends Node<Object> {
+public abstract class Visitor extends Node<Object> implements ClientNode {
 
     /** How a visit ended. */
     public enum End { SERVED, REFUSED, SILENT }

@@ -1,10 +1,11 @@
 package distsys.algo.clock;
 
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 
 /** One asks, the other answers, and each writes down what it says with the time its own clock shows. The first node asks. */
-public final class AskAndAnswer extends Node<AskAndAnswer.Msg> {
+public final class AskAndAnswer extends Node<AskAndAnswer.Msg> implements ClientNode {
 
     /** What is said. */
     public sealed interface Msg {}

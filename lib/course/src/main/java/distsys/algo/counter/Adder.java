@@ -7,11 +7,12 @@ import distsys.algo.counter.Store.Reply;
 import distsys.algo.counter.Store.Value;
 import distsys.algo.counter.Store.Write;
 import distsys.algo.counter.Store.Written;
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 
 /** Adds one to the store's number, a few times: read, then write what was read plus one. Loses updates when it is not alone. */
-public final class Adder extends Node<Reply> {
+public final class Adder extends Node<Reply> implements ClientNode {
 
     private int left;
 

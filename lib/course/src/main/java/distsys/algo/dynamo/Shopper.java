@@ -4,6 +4,7 @@ import distsys.algo.dynamo.Server.Get;
 import distsys.algo.dynamo.Server.GetOk;
 import distsys.algo.dynamo.Server.Put;
 import distsys.algo.dynamo.Server.PutOk;
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.time.Duration;
@@ -15,7 +16,7 @@ import java.util.TreeMap;
  * Reads a cart, puts a thing in, and again, with a pause of 100 ms on average before each. Asks one of the cart's three servers, and after
  * 300 ms without an answer again one of them. If the cart has several versions, their things are put together.
  */
-public final class Shopper extends Node<Object> {
+public final class Shopper extends Node<Object> implements ClientNode {
 
     /** A read and its answer. @param took from the first question to the answer */
     public record Read(String cart, Duration at, Duration took, List<Version> versions) {

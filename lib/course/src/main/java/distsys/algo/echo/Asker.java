@@ -1,5 +1,6 @@
 package distsys.algo.echo;
 
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.time.Duration;
@@ -14,7 +15,7 @@ import java.util.List;
  * <p>An attempt succeeds if neither question nor answer is lost. With a share p of messages lost that is (1 − p)², attempts are
  * independent, and so a call takes 1/(1 − p)² of them in the mean: a geometric distribution.
  */
-public final class Asker extends Node<Object> {
+public final class Asker extends Node<Object> implements ClientNode {
 
     private record Alarm() {}
 

@@ -6,6 +6,7 @@ import distsys.algo.entity.Stock.Done;
 import distsys.algo.entity.Stock.Refused;
 import distsys.algo.entity.Stock.Reserve;
 import distsys.algo.entity.Stock.Reserved;
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.util.TreeMap;
@@ -14,7 +15,7 @@ import java.util.TreeMap;
  * Makes some orders, one after the other, at the first node. It repeats each message until it is answered. Now and then it changes its
  * mind: then it cancels, also before it has heard whether anything was reserved.
  */
-public final class Buyer extends Node<Object> {
+public final class Buyer extends Node<Object> implements ClientNode {
 
     private record Again(int step) {}
 

@@ -1,5 +1,6 @@
 package distsys.algo.failover;
 
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.time.Duration;
@@ -7,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Writes something every so often, to all servers at once: only a primary takes it. */
-public final class Customer extends Node<Object> {
+public final class Customer extends Node<Object> implements ClientNode {
 
     private record Next() {}
 

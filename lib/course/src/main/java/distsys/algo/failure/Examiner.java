@@ -2,6 +2,7 @@ package distsys.algo.failure;
 
 import distsys.algo.failure.Suspect.Is;
 import distsys.algo.failure.Suspect.Square;
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.time.Duration;
@@ -9,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Asks the second member for a square every 100 ms, and writes down what came of it. */
-public final class Examiner extends Node<Object> {
+public final class Examiner extends Node<Object> implements ClientNode {
 
     private record Next() {}
 

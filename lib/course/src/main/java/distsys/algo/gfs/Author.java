@@ -4,6 +4,7 @@ import distsys.algo.gfs.Primary.Append;
 import distsys.algo.gfs.Primary.Done;
 import distsys.algo.gfs.Primary.Failed;
 import distsys.algo.gfs.Primary.Write;
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 
@@ -11,7 +12,7 @@ import distsys.model.NodeId;
  * A client of a few {@link Replica}s, small enough for the explorer. It writes two blocks at the beginning of chunk 0, one after the other
  * as the file system's client does with a long write (§3.1), or it appends one block. Both have the author's name.
  */
-public final class Author extends Node<Object> {
+public final class Author extends Node<Object> implements ClientNode {
 
     private final boolean appends;
     private int tries, written;

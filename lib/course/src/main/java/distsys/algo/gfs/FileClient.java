@@ -10,6 +10,7 @@ import distsys.algo.gfs.Primary.Push;
 import distsys.algo.gfs.Primary.Read;
 import distsys.algo.gfs.Primary.Received;
 import distsys.algo.gfs.Primary.Write;
+import distsys.model.ClientNode;
 import distsys.model.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +23,7 @@ import java.util.TreeSet;
  * An application with the file system's client code, which does one thing after the other. The first node of its cluster is the master;
  * it is asked once for each chunk, and again where that no longer works (§2.4, §3.1).
  */
-public abstract class FileClient extends Station {
+public abstract class FileClient extends Station implements ClientNode {
 
     private record Again() {}
 

@@ -2,6 +2,7 @@ package distsys.algo.hat;
 
 import distsys.algo.hat.Replica.Past;
 import distsys.algo.store.Step;
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.trace.History;
@@ -15,7 +16,7 @@ import java.util.List;
  * recorder outside the system writes down what it asked and heard. A question that is not answered in time is given up, and nobody
  * knows whether it was done.
  */
-public final class Visitor extends Node<Visitor.Msg> {
+public final class Visitor extends Node<Visitor.Msg> implements ClientNode {
 
     /** What visitors hear. */
     public sealed interface Msg permits Answer, Next, GiveUp {}

@@ -2,6 +2,7 @@ package distsys.algo.ids;
 
 import distsys.algo.ids.Issuer.Generate;
 import distsys.algo.ids.Issuer.GenerateOk;
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.time.Duration;
@@ -11,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Wants an id from one machine again and again, after gaps that are uniform from 0 to twice their mean, and keeps what it gets. */
-public final class Asker extends Node<Object> {
+public final class Asker extends Node<Object> implements ClientNode {
 
     /** One wish; {@code id} is null if none came. */
     public record Wish(int machine, Duration at, Object id) {}

@@ -1,5 +1,6 @@
 package distsys.algo.proxy;
 
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.time.Duration;
@@ -7,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Wants one picture after the other, each when the last one was answered. */
-public final class Viewer extends Node<Object> {
+public final class Viewer extends Node<Object> implements ClientNode {
 
     private record Next() {}
 

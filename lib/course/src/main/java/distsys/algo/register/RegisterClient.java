@@ -5,11 +5,12 @@ import distsys.algo.register.Register.GetOk;
 import distsys.algo.register.Register.Put;
 import distsys.algo.register.Register.PutOk;
 import distsys.algo.register.Register.Reply;
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 
 /** Puts one value of its own, then gets, each from another server. The first nodes are the servers, then come the clients. */
-public final class RegisterClient extends Node<Reply> {
+public final class RegisterClient extends Node<Reply> implements ClientNode {
 
     private static final int NOTHING = -1;
 

@@ -8,6 +8,7 @@ import distsys.algo.replica.Calls.ClientRequest;
 import distsys.algo.replica.Calls.Get;
 import distsys.algo.replica.Calls.Value;
 import distsys.algo.replica.Replica.NotLeader;
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.time.Duration;
@@ -17,7 +18,7 @@ import java.util.List;
  * Writes 1, 2, 3, … behind each other into a key of its own, one after the other, and reads it when {@code last} is written. It asks the
  * group that has the key as far as it knows, one server after the other, always under the same number, until one answers.
  */
-public final class Buyer extends Node<Object> {
+public final class Buyer extends Node<Object> implements ClientNode {
 
     private record Next() {}
     private record Again(int number) {}

@@ -1,5 +1,6 @@
 package distsys.algo.store;
 
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.trace.History;
@@ -12,7 +13,7 @@ import java.util.List;
  * that stands outside the system and sees all of it in true order. If no answer comes it does not know what happened, and goes on as a
  * new process, as Jepsen's clients do.
  */
-public final class Customer extends Node<Customer.Msg> {
+public final class Customer extends Node<Customer.Msg> implements ClientNode {
 
     /** What customers hear. */
     public sealed interface Msg permits Answer, Next, GiveUp {}

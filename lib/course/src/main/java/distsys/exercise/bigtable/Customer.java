@@ -1,13 +1,14 @@
 package distsys.exercise.bigtable;
 
+import distsys.algo.bigtable.Tablet;
 import distsys.algo.bigtable.Tablet.Compact;
 import distsys.algo.bigtable.Tablet.Done;
 import distsys.algo.bigtable.Tablet.Found;
 import distsys.algo.bigtable.Tablet.PowerFails;
 import distsys.algo.bigtable.Tablet.Read;
 import distsys.algo.bigtable.Tablet.Write;
-import distsys.algo.bigtable.Tablet;
 import distsys.judge.grade.Trial;
+import distsys.model.ClientNode;
 import distsys.model.Draws;
 import distsys.model.Node;
 import distsys.model.NodeId;
@@ -80,7 +81,7 @@ final class Customer {
     }
 
     /** Sends the requests, each at its time. */
-    private static final class Client extends Node<Object> {
+    private static final class Client extends Node<Object> implements ClientNode {
         private record Next(int step) {}
 
         private final transient List<Step> steps;

@@ -1,7 +1,7 @@
 package distsys.exercise.broadcast;
 
 import distsys.judge.grade.Violation;
-import distsys.run.Halt;
+import distsys.trace.Detail;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
@@ -33,7 +33,7 @@ record KeeperStory(Trace trace) {
         if (crashes.count() == 1) return told;
 
         // Any of the crashes may be to blame. The likeliest follows an overwrite, or interrupts a write.
-        Event interrupted = crashes.where(e -> e.payload().startsWith(Halt.BEFORE_SYNC)).first();
+        Event interrupted = crashes.where(e -> e.detail() instanceof Detail.BeforeSync).first();
         Event overwrite = before.after(crashes.first()).before(crashes.last()).ofKind(Kind.SYNC).first();
         return told.because(interrupted, "This crash interrupts a change to the disk.")
                 .because(interrupted == null ? overwrite : null, "This is the first sync after that crash.")

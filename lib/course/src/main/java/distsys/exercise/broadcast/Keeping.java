@@ -7,12 +7,12 @@ import distsys.algo.broadcast.Talk.ReadOk;
 import distsys.algo.broadcast.Talk.Topology;
 import distsys.algo.broadcast.Talk.TopologyOk;
 import distsys.judge.grade.Trial;
+import distsys.model.ClientNode;
 import distsys.model.Draws;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Distribution;
 import distsys.run.Fault;
-import distsys.run.Halt;
 import distsys.run.Outcome;
 import distsys.run.Settings;
 import distsys.trace.Canon;
@@ -63,7 +63,7 @@ final class Keeping {
     private final List<Answered> answers = new ArrayList<>();
 
     /** Does one thing after another, each until it is answered. Requests after a time-out are new requests for the same. */
-    private static final class Client extends Node<Object> {
+    private static final class Client extends Node<Object> implements ClientNode {
 
         /** A copy of an answer to a read, and the list that was in the message. */
         private record Copy(int number, List<Integer> values, String text, List<Integer> original) {}
@@ -308,7 +308,7 @@ final class Keeping {
 
     /** Whether the node crashed between two things that one handler does. */
     boolean crashedInside() {
-        return trace().ofKind(Kind.CRASH).stream().anyMatch(Halt::is);
+        return trace().ofKind(Kind.CRASH).stream().anyMatch(Event::isHalt);
     }
 
     /** Whether a value was sent a second time. */

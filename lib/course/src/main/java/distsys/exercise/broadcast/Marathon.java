@@ -12,6 +12,7 @@ import distsys.algo.broadcast.Talk.Topology;
 import distsys.algo.broadcast.Talk.TopologyOk;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Violation;
+import distsys.model.ClientNode;
 import distsys.model.Draws;
 import distsys.model.Node;
 import distsys.model.NodeId;
@@ -172,7 +173,7 @@ final class Marathon {
         if (client.getLast().wrong != null) throw client.getLast().wrong.apply(trace);
     }
 
-    private static final class Client extends Node<Object> {
+    private static final class Client extends Node<Object> implements ClientNode {
 
         private record Begin(int round) {}
 

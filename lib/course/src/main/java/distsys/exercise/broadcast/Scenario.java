@@ -10,6 +10,7 @@ import distsys.algo.broadcast.Talk.ReadOk;
 import distsys.algo.broadcast.Talk.Topology;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Violation;
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Distribution;
@@ -136,7 +137,7 @@ final class Scenario {
         return story;
     }
 
-    private static final class Client extends Node<Object> {
+    private static final class Client extends Node<Object> implements ClientNode {
 
         private record Now(int batch) {}
         private record Ask() {}

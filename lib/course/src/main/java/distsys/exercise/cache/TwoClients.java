@@ -5,6 +5,7 @@ import static distsys.judge.grade.Violation.broken;
 import distsys.algo.cache.Asked.Put;
 import distsys.algo.cache.Asked.PutOk;
 import distsys.judge.grade.Trial;
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Distribution;
@@ -21,7 +22,7 @@ final class TwoClients {
 
     private static final int SIZE = 3, PUTS = 8;
 
-    private static final class Client extends Node<Object> {
+    private static final class Client extends Node<Object> implements ClientNode {
         private final Set<Integer> acknowledged = new TreeSet<>();
 
         @Override protected void start() {

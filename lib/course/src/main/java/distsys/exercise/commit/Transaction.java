@@ -3,6 +3,7 @@ package distsys.exercise.commit;
 import distsys.algo.commit.Party;
 import distsys.exercise.Find;
 import distsys.judge.grade.Trial;
+import distsys.model.ClientNode;
 import distsys.model.Keyed;
 import distsys.model.Node;
 import distsys.model.NodeId;
@@ -79,7 +80,7 @@ final class Transaction {
     record Finish(NodeId node, boolean commit, Event event) {}
 
     /** Tells some participants that their part cannot be done. */
-    private static final class Client extends Node<Object> {
+    private static final class Client extends Node<Object> implements ClientNode {
         private final TreeSet<Integer> impossible;
 
         Client(TreeSet<Integer> impossible) {

@@ -48,7 +48,7 @@ public final class DelegateStory {
         String payload = carriesState(e)
                 ? "Exchange(application=" + Value.of(e.payload()).parts().get(1).value().text() + ", join=" + e.message().text("join") + ")"
                 : "Exchange";
-        return new Event(e.seq(), e.time(), e.node(), e.kind(), e.cause(), e.from(), e.to(), payload);
+        return e.withPayload(payload);
     }
 
     /** Whether this is a push-pull for which {@code localState} returned something. */

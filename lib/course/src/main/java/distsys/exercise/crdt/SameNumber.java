@@ -6,6 +6,7 @@ import distsys.algo.crdt.Asked.Add;
 import distsys.algo.crdt.Asked.Read;
 import distsys.algo.crdt.Asked.ReadOk;
 import distsys.judge.grade.Trial;
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.time.Duration;
@@ -19,7 +20,7 @@ final class SameNumber {
 
     private static final int SIZE = 2, CLIENTS = 3, AMOUNT = 7;
 
-    private static final class Client extends Node<Object> {
+    private static final class Client extends Node<Object> implements ClientNode {
         private Long shown;
 
         @Override protected void start() {

@@ -9,6 +9,7 @@ import distsys.judge.grade.Property;
 import distsys.judge.grade.Property.Kind;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Trials;
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.util.ArrayList;
@@ -157,7 +158,7 @@ final class VersionsStages {
     }
 
     /** Writes each value with the context of its latest read, and reads after each write. */
-    private static final class Customer extends Node<Object> {
+    private static final class Customer extends Node<Object> implements ClientNode {
         private final Plan plan;
         private int written;
 

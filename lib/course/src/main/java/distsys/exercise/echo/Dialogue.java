@@ -10,6 +10,7 @@ import distsys.trace.Canon;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
+import distsys.trace.TraceDetails;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -17,8 +18,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
@@ -84,6 +87,7 @@ final class Dialogue {
     private final Draws kinds;
     private final NodeId me, store;
     private final Map<String, NodeId> ids = new LinkedHashMap<>();
+    private final Set<NodeId> clients = new TreeSet<>();
     private final List<Turn> turns = new ArrayList<>();
     private final List<Request> requests = new ArrayList<>();
     /** By client and number. A client uses a number again only when it has its response. */
@@ -106,8 +110,7 @@ final class Dialogue {
         node = trial.make();
         me = id("n" + (1 + draws.nextInt(5)));
         store = id(STORE);
-        id("c0");
-        for (int i = 1; i <= trial.size(); i++) id("c" + i);
+        for (int i = 0; i <= trial.size(); i++) clients.add(id("c" + i));
         lastIds.put("c1", kinds.pick(List.of(0L, 0L, 299L)));             // it may have counted for a while already
     }
 
@@ -400,7 +403,8 @@ final class Dialogue {
     }
 
     Trace trace() {
-        return new Trace(Map.of("engine", "lines", "seed", Long.toString(seed)), List.copyOf(ids.values()), events, Map.of(), 0,
-                events.size());
+        var settings = new TreeMap<>(Map.of("engine", "lines", "seed", Long.toString(seed)));
+        settings.putAll(TraceDetails.ofClients(List.copyOf(clients)));
+        return new Trace(settings, List.copyOf(ids.values()), events, Map.of(), 0, events.size());
     }
 }

@@ -1,6 +1,7 @@
 package distsys.exercise.entity;
 
 import distsys.algo.entity.Stock;
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.util.ArrayList;
@@ -10,7 +11,7 @@ import java.util.List;
  * Makes orders at the first node, one after another, and confirms or cancels each. A forgetful one says some things again long after they
  * were answered, as a network may that delivers a message twice.
  */
-final class Customer extends Node<Object> {
+final class Customer extends Node<Object> implements ClientNode {
 
     private record Again(int step) {}
     private record Late(Object message) {}

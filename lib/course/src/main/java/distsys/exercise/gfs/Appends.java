@@ -10,6 +10,7 @@ import distsys.algo.gfs.Primary.Lease;
 import distsys.algo.gfs.Primary.NextChunk;
 import distsys.exercise.Find;
 import distsys.judge.grade.Trial;
+import distsys.model.ClientNode;
 import distsys.model.Keyed;
 import distsys.model.Node;
 import distsys.model.NodeId;
@@ -125,7 +126,7 @@ final class Appends {
      * Appends some records, each until that has succeeded, and some of them once more after that, as a client does whose answer was lost.
      * When the primary changes it hears of it too early or too late.
      */
-    private static final class Customer extends Node<Object> {
+    private static final class Customer extends Node<Object> implements ClientNode {
         private record Next() {}
 
         private final int records, mostAttempts;

@@ -3,6 +3,7 @@ package distsys.exercise.gossip;
 import distsys.algo.gossip.Sync;
 import distsys.judge.grade.Trial;
 import distsys.judge.grade.Violation;
+import distsys.model.ClientNode;
 import distsys.model.Draws;
 import distsys.model.Node;
 import distsys.model.NodeId;
@@ -59,7 +60,7 @@ final class Town {
     private Client client;
 
     /** Sends each order when its time has come. Links keep the order, so answers come in the order of the requests. */
-    private static final class Client extends Node<Object> {
+    private static final class Client extends Node<Object> implements ClientNode {
 
         private record Next(int order) {}
 

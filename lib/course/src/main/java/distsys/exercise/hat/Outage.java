@@ -8,6 +8,7 @@ import distsys.algo.hat.PageReader.Seen;
 import distsys.algo.hat.Write;
 import distsys.exercise.hat.Pages.Held;
 import distsys.judge.grade.Trial;
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Fault;
@@ -79,7 +80,7 @@ record Outage(int servers, int transactions, int width, int step) {
     }
 
     /** Asks one question at a time, because an answer does not say which question it belongs to. */
-    private final class Client extends Node<Object> {
+    private final class Client extends Node<Object> implements ClientNode {
         private final transient List<Write> writes;
         private final transient List<Seen> seen = new ArrayList<>();
         private final transient List<Held> held = new ArrayList<>();

@@ -1,6 +1,7 @@
 package distsys.exercise.ids;
 
 import distsys.algo.ids.Issuer.Generate;
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 
@@ -8,7 +9,7 @@ import distsys.model.NodeId;
  * Asks one machine for ids, always at whole milliseconds. So a clock that is set back by whole milliseconds shows the very times again at
  * which the machine gave out ids.
  */
-final class Client extends Node<Object> {
+final class Client extends Node<Object> implements ClientNode {
 
     private record Now() {}
 

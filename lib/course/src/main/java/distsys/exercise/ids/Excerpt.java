@@ -6,6 +6,7 @@ import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Plural;
 import distsys.trace.Trace;
+import distsys.trace.TraceDetails;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,8 @@ record Excerpt(NodeId machine, NodeId client, long latency) {
     Violation explain(Violation found, Exchange first, Exchange second) {
         var events = new ArrayList<Event>();
         Event given = add(events, first), repeated = add(events, second);
-        var trace = new Trace(Map.of(), List.of(machine, client), events, Map.of(), 0, events.size());
+        var trace = new Trace(TraceDetails.ofClients(List.of(client)), List.of(machine, client), events,
+                Map.of(), 0, events.size());
         return found.in(trace, given, repeated)
                 .because(given, first.position() + " Only two requests of this long run are shown, and no restarts.")
                 .because(repeated, second.position() + " It is the same as the one "

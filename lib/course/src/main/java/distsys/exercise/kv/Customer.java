@@ -9,6 +9,7 @@ import distsys.algo.replica.Calls.Done;
 import distsys.algo.replica.Calls.Get;
 import distsys.algo.replica.Calls.Put;
 import distsys.algo.replica.Calls.Value;
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.trace.Canon;
@@ -23,7 +24,7 @@ import java.util.function.Supplier;
  * A client of the store. It does its errands one after the other. Each has a number, under which it is asked of one server after the other
  * until any of them answers.
  */
-final class Customer extends Node<Object> {
+final class Customer extends Node<Object> implements ClientNode {
 
     /** What a customer wants, from when on, and which server it asks first; -1 for the one that answered last. */
     record Errand(Duration at, Call what, int server) {

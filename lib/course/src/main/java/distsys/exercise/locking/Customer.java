@@ -5,6 +5,7 @@ import distsys.algo.locking.Shard.Read;
 import distsys.algo.locking.Shard.Write;
 import distsys.algo.locking.Txn;
 import distsys.judge.check.txn.MicroOp;
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Fault;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
  * Runs random transactions, and retries each until it commits. It dawdles and changes its mind, to reach the rare cases. It knows when the
  * shards are down and sends nothing then, so no message is lost and it needs no timeout, which would hide a deadlock.
  */
-final class Customer extends Node<Object> {
+final class Customer extends Node<Object> implements ClientNode {
 
     static final Duration SLOWEST_MESSAGE = Duration.ofMillis(10);
     static final int SHARDS = 2, MOST_ATTEMPTS = 100;

@@ -9,6 +9,7 @@ import distsys.algo.locking.Shard.Write;
 import distsys.algo.locking.Txn;
 import distsys.judge.grade.LearnersFault;
 import distsys.judge.grade.Trial;
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Distribution;
@@ -108,7 +109,7 @@ final class Scene {
     }
 
     /** Takes each step at its time, or later if it is still waiting for a reply. Only an abort does not wait. */
-    private static final class Client extends Node<Object> {
+    private static final class Client extends Node<Object> implements ClientNode {
         private final transient List<Step> steps;
         private final transient List<Read> reads = new ArrayList<>();
         private transient Txn txn;

@@ -10,7 +10,6 @@ import distsys.trace.Times;
 import distsys.trace.Trace;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -131,7 +130,7 @@ final class MasterStory {
 
     private Event fault(NodeId worker, long by) {
         return Find.last(trace, e -> e.time() <= by && (FAULTS.contains(e.kind()) ? worker.equals(e.node())
-                : e.kind() == Kind.CUT && List.of(e.payload().split(" ")).contains(worker.name())));
+                : e.kind() == Kind.CUT && e.sides().sideOf(worker) >= 0));
     }
 
     static boolean isAssignment(Event e) {

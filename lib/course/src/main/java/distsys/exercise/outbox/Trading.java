@@ -9,6 +9,7 @@ import distsys.algo.outbox.Store.Row;
 import distsys.algo.outbox.Store.Sale;
 import distsys.exercise.outbox.Script.Step;
 import distsys.judge.grade.Trial;
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Distribution;
@@ -40,7 +41,7 @@ final class Trading {
 
     private record Next() {}
 
-    private static final class Customer extends Node<Object> {
+    private static final class Customer extends Node<Object> implements ClientNode {
         private final transient Script script;
         private transient int done;
 

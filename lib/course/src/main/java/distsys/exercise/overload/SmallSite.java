@@ -1,6 +1,7 @@
 package distsys.exercise.overload;
 
 import distsys.algo.overload.OverloadPolicy;
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.time.Duration;
@@ -60,7 +61,7 @@ final class SmallSite {
         }
     }
 
-    static final class Client extends Node<Object> {
+    static final class Client extends Node<Object> implements ClientNode {
         private final transient Caller caller;
         private final transient int requests;
         private final transient Set<Query> open = new HashSet<>();

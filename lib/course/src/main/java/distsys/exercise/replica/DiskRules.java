@@ -3,7 +3,7 @@ package distsys.exercise.replica;
 import distsys.exercise.Find;
 import distsys.judge.grade.Violation;
 import distsys.model.NodeId;
-import distsys.run.Halt;
+import distsys.trace.Detail;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import java.util.HashMap;
@@ -120,7 +120,7 @@ final class DiskRules {
 
     /** Tells of the last crash that left a handler's writes half done. This needs no fields, so it works for any design. */
     static Violation withLastInterruption(Violation violation, Seen run, long last) {
-        if (run.trace().events().stream().noneMatch(Halt::is)) return violation;
+        if (run.trace().events().stream().noneMatch(Event::isHalt)) return violation;
         for (Turn turn : Turn.all(run).reversed()) {
             if (turn.trigger().seq() > last || interruption(turn).isEmpty()) continue;
             return violation.because(turn.trigger(), "").because(turn.effects().getLast(), interruption(turn));
@@ -142,6 +142,6 @@ final class DiskRules {
     }
 
     private static boolean missesASync(Turn turn) {
-        return turn.effects(Kind.CRASH).anyMatch(crash -> crash.payload().startsWith(Halt.BEFORE_SYNC));
+        return turn.effects(Kind.CRASH).anyMatch(crash -> crash.detail() instanceof Detail.BeforeSync);
     }
 }

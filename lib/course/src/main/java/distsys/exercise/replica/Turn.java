@@ -1,7 +1,6 @@
 package distsys.exercise.replica;
 
 import distsys.model.NodeId;
-import distsys.run.Halt;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import java.util.ArrayList;
@@ -32,7 +31,7 @@ record Turn(Event trigger, List<Event> effects, Fields before, Fields after) {
                 Fields before = last == null || e.kind() == Kind.RESTART ? Fields.NONE : last.after;
                 turns.add(new Turn(e, new ArrayList<>(), before, before.with(run.trace().changes().getOrDefault(e.seq(), Map.of()))));
                 latest.put(e.node(), turns.getLast());
-            } else if (last != null && (EFFECTS.contains(e.kind()) || Halt.is(e))) {
+            } else if (last != null && (EFFECTS.contains(e.kind()) || e.isHalt())) {
                 last.effects.add(e);
             }
         }

@@ -8,6 +8,7 @@ import distsys.algo.session.Need;
 import distsys.algo.session.Score;
 import distsys.algo.session.Session;
 import distsys.judge.grade.Trial;
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Distance;
@@ -87,7 +88,7 @@ final class Reads {
         }
     }
 
-    private static final class Client extends Fan {
+    private static final class Client extends Fan implements ClientNode {
         /** Transient, for it is the learner's, and no part of what a picture shows. */
         private final transient Session session;
         private final int reads;

@@ -2,6 +2,7 @@ package distsys.problems.variants;
 
 import static distsys.Lab.explore;
 
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.util.List;
@@ -45,7 +46,7 @@ final class AppendOffsets {
             "Once cs1 has responded “done”, all three replicas hold that record at that offset "
                     + "forever.");
 
-    static final class Appender extends Node<Object> {
+    static final class Appender extends Node<Object> implements ClientNode {
         final String record;
 
         Appender(String record) {

@@ -2,6 +2,7 @@ package distsys.problems.variants;
 
 import static distsys.Lab.explore;
 
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.util.ArrayList;
@@ -50,7 +51,7 @@ final class FencedTakeover {
             "The new primary’s log contains every write that n1 acknowledges, whether before or "
                     + "after the failover.");
 
-    static final class Writer extends Node<Object> {
+    static final class Writer extends Node<Object> implements ClientNode {
         @Override protected void receive(NodeId from, Object message) {
             if (message instanceof NewPrimary) send(from, new Write("B"));
         }

@@ -2,6 +2,7 @@ package distsys.problems.variants;
 
 import static distsys.Lab.explore;
 
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.util.ArrayList;
@@ -57,7 +58,7 @@ final class MajorityRegister {
             "The register is linearizable.");
 
     /** Bob reads or writes 31, and then reads, while Ann's write of 31 is in progress. */
-    static final class Bob extends Node<Object> {
+    static final class Bob extends Node<Object> implements ClientNode {
         final List<Integer> results = new ArrayList<>();
 
         @Override protected void start() {

@@ -2,6 +2,7 @@ package distsys.problems.variants;
 
 import static distsys.Lab.explore;
 
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.util.List;
@@ -110,7 +111,7 @@ final class MajorityStore {
     }
 
     /** Writes version 1, and then reads. If the explorer restarts it, it just does so again. */
-    static class Owner extends Node<Object> {
+    static class Owner extends Node<Object> implements ClientNode {
         final TreeSet<NodeId> acks = new TreeSet<>();
         final TreeSet<NodeId> responses = new TreeSet<>();
         int highest;

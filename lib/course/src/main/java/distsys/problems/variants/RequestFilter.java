@@ -2,6 +2,7 @@ package distsys.problems.variants;
 
 import static distsys.Lab.explore;
 
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ final class RequestFilter {
             "Messages may be delayed, reordered, duplicated or lost. No node crashes.",
             "No payment is made twice.");
 
-    static final class Payer extends Node<Object> {
+    static final class Payer extends Node<Object> implements ClientNode {
         final List<String> unpaid = new ArrayList<>(List.of("Ann", "Bob"));
         int current = 1;
 

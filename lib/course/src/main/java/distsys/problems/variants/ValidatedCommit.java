@@ -2,6 +2,7 @@ package distsys.problems.variants;
 
 import static distsys.Lab.explore;
 
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.util.ArrayList;
@@ -55,7 +56,7 @@ final class ValidatedCommit {
             "The committed transactions are serializable.");
 
     /** Reads any keys and writes some. The values do not matter, so it waits for no reply. */
-    static class Customer extends Node<Object> {
+    static class Customer extends Node<Object> implements ClientNode {
         @Override protected void start() {
             run(anyOf(READS), anyOf(WRITES));
         }

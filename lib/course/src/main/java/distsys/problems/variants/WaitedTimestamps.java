@@ -5,6 +5,7 @@ import static distsys.Lab.constant;
 
 import distsys.Cluster;
 import distsys.Run;
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.trace.Trace;
@@ -72,7 +73,7 @@ final class WaitedTimestamps {
                     + "smaller timestamp.");
 
     /** Bob begins as soon as he can know that Ann has finished, which is the hardest case. */
-    static final class Shopper extends Node<Object> {
+    static final class Shopper extends Node<Object> implements ClientNode {
         private final Source source;
         private final Clock clock;
         Long timestamp;

@@ -13,6 +13,7 @@ import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.LogLine;
 import distsys.trace.Shortened;
+import distsys.trace.Sides;
 import distsys.trace.Times;
 import distsys.trace.Trace;
 import distsys.trace.TraceDetails.Loss;
@@ -22,7 +23,9 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
@@ -52,7 +55,7 @@ public final class Replayer {
     /** The latest life of each server; null if there was none yet. */
     private final Replayed[] hosts;
     private final Map<Key, Sent> inFlight = new LinkedHashMap<>();
-    private final Set<String> cuts = new TreeSet<>();
+    private final Set<Sides> cuts = new TreeSet<>(Comparator.comparing(Sides::text));
     /** Their drops follow the handler's events, which a view takes as one step. */
     private final Queue<Sent> lost = new ArrayDeque<>();
     private long compared;
@@ -159,14 +162,14 @@ public final class Replayer {
 
     /** A connection that is lost because its other end has died is no cut. */
     private void link(int server, int peer, boolean isUp) {
-        String cut = cut(server, peer);
+        Sides cut = cut(server, peer);
         if (isUp ? cuts.remove(cut) : !isDown(peer) && cuts.add(cut)) {
             window.add(isUp ? Kind.HEAL : Kind.CUT, null, Event.NONE, cut);
         }
     }
 
-    private static String cut(int one, int other) {
-        return "n" + Math.min(one, other) + " / n" + Math.max(one, other);
+    private static Sides cut(int one, int other) {
+        return Sides.of(List.of("n" + Math.min(one, other)), List.of("n" + Math.max(one, other)), false);
     }
 
     private void fire(Replayed host, Merge.Step step, Object message) {

@@ -8,6 +8,7 @@ import distsys.run.world.Recorder;
 import distsys.serve.code.Host;
 import distsys.serve.wire.Ids;
 import distsys.trace.Canon;
+import distsys.trace.Detail;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
@@ -34,7 +35,7 @@ final class Window {
         this.servers = servers;
         var rows = new ArrayList<>(Ids.servers(servers));
         rows.add(new NodeId(servers, "clients"));
-        recorder = new Recorder(Settings.DEFAULT.withKeep(MAX_EVENTS, true), rows, tape);
+        recorder = new Recorder(Settings.DEFAULT.withKeep(MAX_EVENTS, true).withClients(List.of(servers)), rows, tape);
         recorder.limitText(MAX_CHARACTERS, 1);
     }
 
@@ -45,10 +46,10 @@ final class Window {
 
     long add(Kind kind, NodeId node, NodeId from, NodeId to, long cause, Object payload) {
         if (!isOpen || !recorder.keeps()) return Event.NONE;
-        boolean isSentence = kind == Kind.FAIL || kind == Kind.CUT || kind == Kind.HEAL;
+        if (payload instanceof Detail detail) return recorder.note(time, kind, row(node), detail);
         String text;
         try (var _ = Tape.mute()) {
-            text = payload == null ? "" : isSentence ? payload.toString() : Canon.text(payload);
+            text = payload == null ? "" : kind == Kind.FAIL ? payload.toString() : Canon.text(payload);
         }
         return recorder.add(time, kind, row(node), row(from), row(to), cause, payload, text);
     }

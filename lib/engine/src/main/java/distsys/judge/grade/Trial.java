@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * One run of a property: a seed, a size, a length, and the learner's class.
@@ -236,7 +237,7 @@ public final class Trial<T> {
         for (int i = 0; i < factories.size(); i++) {
             ids.add(i < members ? NodeId.of(i) : new NodeId(i, alone ? "client" : "c" + (i - members)));
         }
-        return run(members, settings, ids, factories, nemesis);
+        return run(members, settings.withClients(IntStream.range(members, ids.size()).boxed().toList()), ids, factories, nemesis);
     }
 
     /** The same, if the check names the nodes. Each id has its place in the list as its index. */

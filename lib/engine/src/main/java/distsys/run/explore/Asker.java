@@ -1,12 +1,13 @@
 package distsys.run.explore;
 
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.util.List;
 import java.util.function.Supplier;
 
 /** A client that may ask any server for any of its commands at any moment, and heeds no answer. What it might ask next are its timers. */
-public final class Asker extends Node<Object> {
+public final class Asker extends Node<Object> implements ClientNode {
 
     /** It asks now. */
     public record Ask(NodeId whom, Object command) {}

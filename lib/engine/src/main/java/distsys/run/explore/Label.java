@@ -46,7 +46,7 @@ public record Label(Kind kind, NodeId node, NodeId from, String payload, List<In
         this(kind, node, from, payload, draws, wrong, WHOLE);
     }
 
-    /** The same step, but the node crashes in the middle of it. @param before see {@link distsys.run.Halt} */
+    /** The same step, but the node crashes in the middle of it. @param before see {@link distsys.trace.Detail.Halt} */
     public Label halted(int effects, String before) {
         return new Label(kind, node, from, payload, draws, before, effects);
     }

@@ -1,5 +1,6 @@
 package distsys.run.explore;
 
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Fault;
@@ -22,9 +23,11 @@ import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.LogLine;
 import distsys.trace.Trace;
+import distsys.trace.TraceDetails;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -62,6 +65,7 @@ final class Tracer implements Journal {
     private final Map<String, Deque<Long>> underway = new HashMap<>();
     private final Map<String, Long> set = new HashMap<>();
     private final Local[] locals;
+    private final BitSet clients = new BitSet();
     /** What handlers drew, for the one who follows the trace: {@code event: word word; …} */
     private final StringBuilder draws = new StringBuilder();
     private long now;
@@ -111,6 +115,7 @@ final class Tracer implements Journal {
         words.put(Trace.EXPLORED, explored);
         if (!cuts.isEmpty()) words.put(FaultPlan.KEY, FaultPlan.toJson(cuts));
         if (!draws.isEmpty()) words.put("draws", draws.toString());
+        words.putAll(TraceDetails.ofClients(model.ids.stream().filter(id -> clients.get(id.index())).toList()));
         var trace = new Trace(words, model.ids, events, changes, digest.value(), events.size());
         if (tape != null) tape.finish(trace);
         return trace;
@@ -154,7 +159,7 @@ final class Tracer implements Journal {
     }
 
     private void cut(Kind kind, int cut) {
-        add(kind, null, null, null, Event.NONE, null, settling.cuts().sides(cut));
+        add(kind, null, null, null, Event.NONE, null, settling.cuts().sides(cut).text());
     }
 
     private void take(Label label) {
@@ -238,6 +243,7 @@ final class Tracer implements Journal {
     private void handle(int at, Kind kind, NodeId from, NodeId to, Object msg, Long cause, Cause why, List<Integer> drawn) {
         long seq = add(kind, model.ids.get(at), from, to, cause == null ? Event.NONE : cause, msg, msg == null ? "" : Canon.text(msg));
         Stage.Result r = model.rerun(at, locals[at], why, drawn, this);
+        if (r.node() instanceof ClientNode) clients.set(at);
         Outcome outcome = model.outcome(at, locals[at], why, drawn);
         if (outcome.sentence() != null) {
             add(Kind.FAIL, model.ids.get(at), null, null, seq, null, Canon.text(outcome.sentence()));

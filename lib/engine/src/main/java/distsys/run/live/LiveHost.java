@@ -3,11 +3,11 @@ package distsys.run.live;
 import distsys.model.Interval;
 import distsys.model.NodeId;
 import distsys.run.Fault;
-import distsys.run.Halt;
 import distsys.run.world.Host;
 import distsys.run.world.NodeClock;
 import distsys.run.world.NodeDisk;
 import distsys.run.world.Peers;
+import distsys.trace.Detail;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -50,7 +50,7 @@ final class LiveHost implements Host {
         this.wake = wake;
         peers = new Peers(members, id.index());
         clock = new NodeClock(run.settings, id.index());
-        disk = new NodeDisk(members, () -> run.effect(this, () -> Halt.BEFORE_SYNC), () -> run.synced(this));
+        disk = new NodeDisk(members, () -> run.effect(this, Detail.BeforeSync::new), () -> run.synced(this));
     }
 
     boolean isBusy() {

@@ -5,7 +5,6 @@ import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.model.Steps;
 import distsys.run.Fault;
-import distsys.run.Halt;
 import distsys.run.Outcome;
 import distsys.run.Outcome.Ending;
 import distsys.run.Outcome.Failure;
@@ -23,11 +22,12 @@ import distsys.run.world.Recorder;
 import distsys.run.world.World;
 import distsys.trace.Canon;
 import distsys.trace.ClockStretch;
+import distsys.trace.Detail;
 import distsys.trace.Event;
 import distsys.trace.Kind;
-import distsys.trace.TraceDetails.Loss;
 import distsys.trace.LogLine;
 import distsys.trace.Times;
+import distsys.trace.TraceDetails.Loss;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -340,7 +340,7 @@ public final class LiveRun<N extends Node<?>> {
     void sends(Life life, NodeId to, Object msg, String text) {
         if (to == null || to.index() >= hosts.length) throw new IllegalArgumentException("there is no node " + to + " to send " + text + " to");
         locked(life, () -> {
-            effect(life.host, () -> Halt.beforeSending(msg, to));
+            effect(life.host, () -> Detail.BeforeSending.of(msg, to));
             key = life.host.key;
             long messageKey = Purpose.CAUSED.draw(key, life.host.caused++);
             if (life.host.lie() == null) send(life.host, life.host.id(), to, msg, text, messageKey);
@@ -421,18 +421,18 @@ public final class LiveRun<N extends Node<?>> {
     }
 
     /** Before a send or a sync, under the lock: a fault may let the node crash there. */
-    void effect(LiveHost host, Supplier<String> what) {
+    void effect(LiveHost host, Supplier<Detail.Halt> what) {
         if (!host.crashesNow()) return;
         crash(host, what.get());
         throw new Killed();
     }
 
     private void crash(LiveHost host) {
-        crash(host, null);
+        crash(host, Detail.NONE);
     }
 
-    /** @param inside what its handler was about to do; null if nobody knows */
-    private void crash(LiveHost host, String inside) {
+    /** @param inside what its handler was about to do, if that is known */
+    private void crash(LiveHost host, Detail inside) {
         if (host.life == null || host.life.dead) return;
         host.life.crashed = true;
         host.life.kill();
@@ -441,9 +441,9 @@ public final class LiveRun<N extends Node<?>> {
         host.pausedUntil = 0;
         host.timers.values().forEach(timer -> agenda.remove(timer.due));
         host.timers.clear();
-        if (inside == null) host.disk().crash(key);
-        else host.disk().crashInside(key);
-        recorder.crashed(recorder.add(now(), Kind.CRASH, host.id().index(), NOBODY, NOBODY, Event.NONE, null, inside), host.id(), host.disk());
+        if (inside instanceof Detail.Halt) host.disk().crashInside(key);
+        else host.disk().crash(key);
+        recorder.crashed(recorder.note(now(), Kind.CRASH, host.id().index(), inside), host.id(), host.disk());
         for (Job job : host.mailbox) if (job.kind() == Kind.DELIVER) lose(host, job, Loss.DOWN);
         host.mailbox.clear();
         host.wake.signal();
@@ -570,15 +570,15 @@ public final class LiveRun<N extends Node<?>> {
         @Override public void pause(LiveHost host, long until) {
             if (!host.up) return;
             host.pausedUntil = Math.max(host.pausedUntil, until);
-            note(Kind.PAUSE, host, "");
+            note(Kind.PAUSE, host, Detail.NONE);
         }
 
         @Override public void resume(LiveHost host) {
-            if (host.up) note(Kind.RESUME, host, "");
+            if (host.up) note(Kind.RESUME, host, host.pausedUntil > now() ? new Detail.StillPaused() : Detail.NONE);
         }
 
-        @Override public void note(Kind kind, LiveHost host, String text) {
-            long seq = recorder.add(now(), kind, host == null ? NOBODY : host.id().index(), NOBODY, NOBODY, Event.NONE, null, text);
+        @Override public void note(Kind kind, LiveHost host, Detail detail) {
+            long seq = recorder.note(now(), kind, host == null ? NOBODY : host.id().index(), detail);
             if (kind == Kind.FAULT && host != null && !host.up) recorder.changed(seq, host.id(), (Node<?>) null, host.disk());
         }
 

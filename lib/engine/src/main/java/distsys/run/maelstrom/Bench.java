@@ -12,6 +12,7 @@ import distsys.run.maelstrom.Child.Ended;
 import distsys.run.maelstrom.Child.Said;
 import distsys.run.maelstrom.Child.Stuck;
 import distsys.run.maelstrom.Child.Word;
+import distsys.trace.Detail;
 import distsys.trace.Kind;
 import distsys.trace.Sides;
 import distsys.trace.Times;
@@ -371,14 +372,14 @@ public final class Bench implements AutoCloseable {
         switch (fault) {
             case Fault.Cut cut -> {
                 var sides = new boolean[][] {side(cut.from()), side(cut.to())};
-                String words = Sides.of(names(cut.from()), names(cut.to()), false).text();
+                Sides named = Sides.of(names(cut.from()), names(cut.to()), false);
                 agenda.at(at, () -> {
                     cuts.add(sides);
-                    journal.note(time(), Kind.CUT, null, words);
+                    journal.note(time(), Kind.CUT, null, named);
                 });
                 agenda.at(until, () -> {
                     cuts.remove(sides);
-                    journal.note(time(), Kind.HEAL, null, words);
+                    journal.note(time(), Kind.HEAL, null, named);
                 });
             }
             case Fault.Crash crash -> {
@@ -387,11 +388,11 @@ public final class Bench implements AutoCloseable {
                     seat.child.kill();
                     seat.child = null;
                     seat.up = seat.paused = false;
-                    journal.note(time(), Kind.CRASH, seat.name, "");
+                    journal.note(time(), Kind.CRASH, seat.name, Detail.NONE);
                     seat.release();
                 });
                 agenda.at(until, () -> {
-                    journal.note(time(), Kind.RESTART, seat.name, "");
+                    journal.note(time(), Kind.RESTART, seat.name, Detail.NONE);
                     start(seat);
                 });
             }
@@ -409,7 +410,7 @@ public final class Bench implements AutoCloseable {
         if (paused) seat.child.pause(); else seat.child.resume();
         seat.paused = paused;
         seat.initBy = now() + Seat.INIT_PATIENCE;                                // it may have been paused while it started
-        journal.note(time(), paused ? Kind.PAUSE : Kind.RESUME, seat.name, "");
+        journal.note(time(), paused ? Kind.PAUSE : Kind.RESUME, seat.name, Detail.NONE);
     }
 
     private boolean[] side(List<Integer> nodes) {

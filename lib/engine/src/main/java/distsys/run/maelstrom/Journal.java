@@ -2,9 +2,11 @@ package distsys.run.maelstrom;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import distsys.model.NodeId;
+import distsys.trace.Detail;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
+import distsys.trace.TraceDetails;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -27,7 +29,7 @@ final class Journal {
     private record Seen(Event event, JsonNode body) {
 
         Event inWords() {
-            return body == null ? event : new Event(event.seq(), event.time(), event.node(), event.kind(), event.cause(), event.from(), event.to(), text(body));
+            return body == null ? event : event.withPayload(text(body));
         }
     }
 
@@ -76,8 +78,8 @@ final class Journal {
     }
 
     /** Something that befell a node, or the network if {@code node} is null. */
-    void note(long time, Kind kind, String node, String payload) {
-        if (seen.size() < plan.keep()) seen.add(new Seen(new Event(seq, time, node == null ? null : directory.of(node), kind, Event.NONE, null, null, payload), null));
+    void note(long time, Kind kind, String node, Detail detail) {
+        if (seen.size() < plan.keep()) seen.add(new Seen(Event.of(seq, time, node == null ? null : directory.of(node), kind, detail), null));
         seq++;
     }
 
@@ -95,6 +97,9 @@ final class Journal {
 
     Account account(List<String> notes, String failure, List<String> lastLines) {
         var settings = new TreeMap<String, String>(Map.of("engine", "processes", "seed", Long.toString(plan.seed()), "latency", plan.latency().toString()));
+        // Maelstrom's clients are c1, c2, …: https://github.com/jepsen-io/maelstrom/blob/main/doc/protocol.md#nodes-and-networks
+        settings.putAll(TraceDetails.ofClients(directory.all().stream()
+                .filter(id -> !directory.members().contains(id) && id.name().matches("c\\d+")).toList()));
         var trace = new Trace(settings, directory.all(), seen.stream().map(Seen::inWords).toList(), Map.of(), 0, seq);
         measuring.lock();
         try {

@@ -2,6 +2,7 @@ package distsys.run.maelstrom;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import distsys.model.ClientNode;
 import distsys.model.Draws;
 import distsys.model.Node;
 import distsys.model.NodeId;
@@ -264,7 +265,7 @@ public final class Virtual {
     }
 
     /** Where a client stands. */
-    private final class Client extends Node<Object> {
+    private final class Client extends Node<Object> implements ClientNode {
 
         /** The client's alarm. */
         private record Alarm() {}

@@ -7,8 +7,7 @@ import distsys.run.Outcome.Failure;
 import distsys.run.world.Blame;
 import distsys.run.world.CaughtErrors;
 import distsys.run.world.Outside;
-import distsys.trace.Canon;
-import distsys.trace.Kind;
+import distsys.trace.Event;
 import distsys.trace.Times;
 import java.util.Arrays;
 
@@ -86,6 +85,6 @@ final class Failures {
     }
 
     private long record(SimNode node, String sentence) {
-        return trace.note(Kind.FAIL, node.index, Canon.text(sentence));
+        return trace.failed(node.index, Event.NONE, sentence);
     }
 }

@@ -9,6 +9,7 @@ import distsys.run.world.Injector;
 import distsys.run.world.MessageTypes;
 import distsys.run.world.Purpose;
 import distsys.run.world.World;
+import distsys.trace.Detail;
 import distsys.trace.Kind;
 import distsys.trace.Times;
 import java.time.Duration;
@@ -25,6 +26,9 @@ final class FaultScheduler implements World<SimNode> {
 
     /** During the run, a fault that is chosen for this very instant strikes at once. */
     private enum Phase { BEFORE_THE_RUN, RUNNING }
+
+    static final Detail NOBODY_TO_STRIKE =
+            new Detail.Disturbance("nobody to strike", Detail.Course.INSTANT);
 
     /** See {@link Controls#findTypesBy}. */
     Function<Object, String> typeOf = MessageTypes::of;
@@ -72,7 +76,7 @@ final class FaultScheduler implements World<SimNode> {
     private <N extends Node<?>> void choose(Supervision.Aimed<N> aimed, List<N> instances) {
         Fault fault = aimed.fault().apply(instances);
         if (fault == null) {
-            note(Kind.FAULT, null, "nobody to strike");
+            note(Kind.FAULT, null, NOBODY_TO_STRIKE);
             if (aimed.isByRole()) missedRoles.add(aimed.at());
             return;
         }
@@ -206,11 +210,11 @@ final class FaultScheduler implements World<SimNode> {
         else interceptor.end(fault, event.now);
     }
 
-    @Override public void note(Kind kind, SimNode node, String text) {
+    @Override public void note(Kind kind, SimNode node, Detail detail) {
         if (direct instanceof Schedule schedule && (kind == Kind.HEAL || kind == Kind.CALM)) {
             schedule.requireEnd(kind);
         }
-        long number = run.trace.note(kind, node == null ? Simulation.NOBODY : node.index, text);
+        long number = run.trace.note(kind, node == null ? Simulation.NOBODY : node.index, detail);
         if (kind != Kind.FAULT || node == null) return;
         run.trace.recorder.changed(number, node.id, node.up ? node.node : null, node.diskInUse());
     }

@@ -8,7 +8,6 @@ import distsys.run.MessageName;
 import distsys.run.Outcome;
 import distsys.run.Settings;
 import distsys.run.Supervision;
-import distsys.run.world.Purpose;
 import distsys.trace.Canon;
 import distsys.trace.Event;
 import distsys.trace.Kind;
@@ -54,7 +53,7 @@ public final class Guide extends Detour implements Choices {
     private Guide(Trace example) {
         super(new HeapQueue());
         this.example = example;
-        schedule = new Schedule(example);
+        schedule = new Schedule(example, List.of());
         MessageName.allOf(example).forEach((seq, name) -> sends.put(name, example.event(seq)));
         for (Event e : example.events()) {
             switch (e.kind()) {
@@ -121,7 +120,7 @@ public final class Guide extends Detour implements Choices {
             at(item, (known == null ? now : afterwards) + Trace.STEP + own);
         } else if (isFirst) {
             var copies = new ArrayList<>(List.of(item));
-            while (copies.size() < arrivals.size()) copies.add(item.copy(now, Purpose.TWIN.draw(copies.getLast().key)));
+            while (copies.size() < arrivals.size()) copies.add(copies.getLast().duplicate(now));
             for (int i = 0; i < copies.size(); i++) follow(copies.get(i), now + own, known, arrivals.get(i));
         } else {
             at(item, now + own + arrivals.getFirst().time() - known.time());

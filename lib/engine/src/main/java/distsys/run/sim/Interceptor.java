@@ -21,8 +21,8 @@ final class Interceptor {
     private final HeldTimers timers = new HeldTimers();
     /** By node, how many faults are holding its timers. */
     private final Map<Integer, Integer> holders = new HashMap<>();
-    /** By send, the key of its latest duplicate, as a {@link Schedule} derives it. */
-    private final Map<Long, Long> twins = new HashMap<>();
+    /** By send, its latest duplicate. */
+    private final Map<Long, Item> twins = new HashMap<>();
     /** On FIFO links, the released messages that have yet to arrive. */
     private final List<Item> released = new ArrayList<>();
     private final Function<Object, String> typeOf;
@@ -56,9 +56,9 @@ final class Interceptor {
         Active over = active.stream().filter(one -> one.fault == fault).findFirst().orElseThrow();
         active.removeIf(one -> one == over);
         for (Item item : over.kept) {
-            long key = fault instanceof Fault.Repeat ? twinKey(item) : item.key;
-            long delay = fifo ? 0 : Math.floorMod(Purpose.LATENCY.draw(key, now), SPREAD);
-            release(item.copy(now + 1 + delay, key));
+            Item message = fault instanceof Fault.Repeat ? duplicate(item) : item;
+            long delay = fifo ? 0 : Math.floorMod(Purpose.LATENCY.draw(message.key, now), SPREAD);
+            release(message.copy(now + 1 + delay, message.key));
         }
     }
 
@@ -79,9 +79,9 @@ final class Interceptor {
         return false;
     }
 
-    private long twinKey(Item item) {
+    private Item duplicate(Item item) {
         return twins.compute(item.cause,
-                (_, last) -> Purpose.TWIN.draw(last == null ? item.key : last));
+                (_, last) -> (last == null ? item : last).duplicate(item.time));
     }
 
     /** Whether this event is put off. A message that is not may have been marked as lost. */

@@ -1,5 +1,6 @@
 package distsys.run.sim;
 
+import distsys.trace.Detail;
 import distsys.trace.Kind;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -16,7 +17,7 @@ final class Invariants {
     /** Sends are remembered among this many events, which takes at most 128 KB. */
     private static final int REMEMBERED = 1 << 20;
 
-    private record NotedFault(int node, String text) {}
+    private record NotedFault(int node, Detail detail) {}
 
     private final BitSet running = new BitSet();
     private final BitSet sends = new BitSet();
@@ -27,10 +28,10 @@ final class Invariants {
     /**
      * @param number the event's, in the trace
      * @param cause  the number of the send, for a delivery or a loss
-     * @param text   what is noted about a fault
+     * @param detail what is noted about a fault
      * @throws AssertionError if this event cannot follow the earlier ones
      */
-    void check(long number, long time, Kind kind, int node, long cause, String text) {
+    void check(long number, long time, Kind kind, int node, long cause, Detail detail) {
         require(time >= latest, number, "time goes back");
         latest = time;
         switch (kind) {
@@ -45,9 +46,9 @@ final class Invariants {
             }
             case DROP -> requireSent(cause, number);
             case FIRE -> requireRunning(node, number);
-            case CUT, FAULT -> inForce.merge(new NotedFault(node, text), 1, Integer::sum);
+            case CUT, FAULT -> inForce.merge(new NotedFault(node, detail), 1, Integer::sum);
             case HEAL, CALM -> require(
-                    inForce.merge(new NotedFault(node, text), -1, Integer::sum) >= 0,
+                    inForce.merge(new NotedFault(node, detail), -1, Integer::sum) >= 0,
                     number, "a fault ends that is not in force");
             case SET, CANCEL, LOG, SYNC, FAIL, PAUSE, RESUME -> { }
         }

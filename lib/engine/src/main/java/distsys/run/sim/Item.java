@@ -1,5 +1,6 @@
 package distsys.run.sim;
 
+import distsys.run.world.Purpose;
 import distsys.trace.Event;
 import distsys.trace.Times;
 
@@ -36,6 +37,8 @@ final class Item {
     byte way;
     /** The message holds something that can change: its text shows whether it did on the way. */
     boolean open;
+    /** Which duplicate of its message this is; 0 for the original. The key follows from it. */
+    int nth;
 
     Item(byte kind, long time, int node, int from, int sender, Object what, long cause, Said said, long key) {
         this.kind = kind;
@@ -59,11 +62,19 @@ final class Item {
         return new Item(FIRE, time, node, Simulation.NOBODY, Simulation.NOBODY, value, cause, said, key);
     }
 
-    /** A duplicate of this message. */
+    /** The next duplicate of this message. */
+    Item duplicate(long arrival) {
+        Item duplicate = copy(arrival, Purpose.TWIN.draw(key));
+        duplicate.nth++;
+        return duplicate;
+    }
+
+    /** This message at another time. */
     Item copy(long arrival, long ownKey) {
         var copy = new Item(kind, arrival, node, from, sender, what, cause, said, ownKey);
         copy.way = way;
         copy.open = open;
+        copy.nth = nth;
         return copy;
     }
 

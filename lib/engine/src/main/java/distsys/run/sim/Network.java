@@ -100,7 +100,7 @@ final class Network {
         }
         // Copied first, so that a fault which picks out the original does not mark both.
         long key = Purpose.TWIN.draw(item.key);
-        Item twin = item.copy(arrival(from, item.node, key, item.what), key);
+        Item twin = item.duplicate(arrival(from, item.node, key, item.what));
         enqueue(item);
         enqueue(twin);
     }
@@ -129,7 +129,10 @@ final class Network {
         delivered++;
         if (item.open && hasChanged(item)) return Event.NONE;
         chosenLosses.delivered(item);
-        return trace.record(Kind.DELIVER, to, item.sender, to, item.cause, item.said, item.what);
+        long number = trace.record(Kind.DELIVER, to, item.sender, to, item.cause, item.said,
+                item.what);
+        if (item.nth > 0) trace.recorder.duplicate(number, item.nth);
+        return number;
     }
 
     private void lose(Item item) {

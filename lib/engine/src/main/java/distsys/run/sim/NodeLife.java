@@ -2,7 +2,10 @@ package distsys.run.sim;
 
 import distsys.run.Script;
 import distsys.run.world.CrashedInside;
+import distsys.trace.Detail;
 import distsys.trace.Kind;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -16,6 +19,8 @@ final class NodeLife {
     private final Observers<?> observers;
     private final Handlers handlers;
     private final TimerService timers;
+    /** When the last of a node's pauses ends, in nanoseconds. */
+    private final Map<SimNode, Long> pausedUntil = new HashMap<>();
     private int crashes;
 
     NodeLife(CurrentEvent event, NodeTable<?> nodes, TraceWriter trace, Failures failures,
@@ -32,7 +37,7 @@ final class NodeLife {
     /** Starts a node that has crashed, or was not there yet. */
     void start(SimNode node) {
         if (node.up || failures.any()) return;
-        long number = trace.note(node.node == null ? Kind.START : Kind.RESTART, node.index, null);
+        long number = trace.note(node.node == null ? Kind.START : Kind.RESTART, node.index, Detail.NONE);
         node.up = true;
         handlers.handle(node.index, number, node.id, null);
     }
@@ -42,7 +47,7 @@ final class NodeLife {
         if (!node.up) return;
         takeDown(node);
         node.disk().crash(event.key());
-        recordCrash(node, null);
+        recordCrash(node, Detail.NONE);
         handlers.tellStopped(node);
     }
 
@@ -58,16 +63,16 @@ final class NodeLife {
      * @param effect what it is about to do
      * @throws CrashedInside if it crashes here, or has crashed earlier in this handler
      */
-    void beforeEffect(SimNode node, Supplier<String> effect) {
+    void beforeEffect(SimNode node, Supplier<Detail.Halt> effect) {
         node.mustLive();
         if (!node.crashesNow()) return;
         // Inside its constructor, it has no fields yet.
         if (nodes.ready[node.index] == node.node) observers.readFields(node, event.number);
-        String text = effect.get();
+        Detail.Halt halt = effect.get();
         if (node.up) {
             takeDown(node);
             node.disk().crashInside(event.key());
-            recordCrash(node, text);
+            recordCrash(node, halt);
             handlers.crashedInside(node);
         }
         throw new CrashedInside();
@@ -76,14 +81,16 @@ final class NodeLife {
     private void takeDown(SimNode node) {
         node.up = false;
         node.busyUntil = 0;
+        pausedUntil.remove(node);
         nodes.ready[node.index] = null;
         crashes++;
         timers.crash(node);
         if (node.node instanceof Script script) script.crash();
     }
 
-    private void recordCrash(SimNode node, String text) {
-        trace.recorder.crashed(trace.note(Kind.CRASH, node.index, text), node.id, node.diskInUse());
+    private void recordCrash(SimNode node, Detail detail) {
+        long number = trace.note(Kind.CRASH, node.index, detail);
+        trace.recorder.crashed(number, node.id, node.diskInUse());
     }
 
     /** How many there have been. */
@@ -95,15 +102,18 @@ final class NodeLife {
     void pause(SimNode node, long until) {
         if (!node.up) return;
         hold(node, until);
-        trace.note(Kind.PAUSE, node.index, "");
+        pausedUntil.merge(node, until, Math::max);
+        trace.note(Kind.PAUSE, node.index, Detail.NONE);
     }
 
     void resume(SimNode node) {
-        if (node.up) trace.note(Kind.RESUME, node.index, "");
+        if (!node.up) return;
+        boolean isOver = pausedUntil.getOrDefault(node, 0L) <= event.now;
+        trace.note(Kind.RESUME, node.index, isOver ? Detail.NONE : new Detail.StillPaused());
     }
 
     void synced(SimNode node) {
-        trace.note(Kind.SYNC, node.index, null);
+        trace.note(Kind.SYNC, node.index, Detail.NONE);
         if (node.syncTakes() > 0) {
             hold(node, Math.max(event.now, node.busyUntil) + node.syncTakes());
         }

@@ -60,11 +60,10 @@ final class Picks extends Detour {
             if (fault instanceof Fault.DelayOne delay) item.time = Math.addExact(item.time, delay.by().toNanos());
         }
         var copies = new ArrayList<Item>();
-        long key = item.key;
         for (Fault.OfMessage fault : isFirst ? current : List.<Fault.OfMessage>of()) {
             if (fault instanceof Fault.DuplicateOne again) {
-                key = Purpose.TWIN.draw(key);
-                copies.add(item.copy(Math.addExact(item.time, again.after().toNanos()), key));
+                Item last = copies.isEmpty() ? item : copies.getLast();
+                copies.add(last.duplicate(Math.addExact(item.time, again.after().toNanos())));
             }
             if (fault instanceof Fault.CrashAtSend crash && crash.sent()) crash(item.from, crash);
         }

@@ -2,13 +2,13 @@ package distsys.run.sim;
 
 import distsys.model.NodeId;
 import distsys.run.Fault;
-import distsys.run.Halt;
-import distsys.run.Spared;
-import distsys.run.world.Purpose;
+import distsys.run.world.Blame;
 import distsys.trace.Canon;
+import distsys.trace.Detail;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
+import distsys.trace.TraceDetails;
 import distsys.trace.hidden.ContentMarks;
 import distsys.trace.hidden.Unmarked;
 import java.util.ArrayDeque;
@@ -47,29 +47,38 @@ final class Schedule implements EventQueue, Choices {
     private final Set<Long> arrived = new HashSet<>();
     /** By send, how many duplicates of its message have arrived. */
     private final Map<Long, Integer> twins = new HashMap<>();
+    /** Empty if the trace does not say which arrivals were duplicates. */
+    private final Map<Long, Integer> duplicates;
     /** By event whose handler ends in a crash: how many sends and syncs it completes before that. */
     private final Map<Long, Integer> halts = new HashMap<>();
     /** For every send of the trace, which of its link it is. */
     private final Map<Long, Integer> place = new HashMap<>();
 
-    Schedule(Trace trace) {
+    /** @param plan the faults of the run that follows it */
+    Schedule(Trace trace, List<Fault> plan) {
         trace.requireAll("the whole run to be replayed");
         if (!trace.isWhole()) throw new IllegalArgumentException("a trace that keeps only " + trace.events().size() + " of " + trace.total()
                 + " events cannot be replayed: record it whole");
         this.trace = trace;
         draws = draws(trace.settings().get("draws"));
+        duplicates = TraceDetails.duplicates(trace);
         findHalts();
         steps = trace.events().stream().filter(e -> switch (e.kind()) {
-            case CRASH -> !Halt.is(e);                               // that one comes with its handler
+            case CRASH -> !e.isHalt();                               // that one comes with its handler
             case DELIVER, DROP, FIRE, RESTART, CUT, HEAL, PAUSE, RESUME, FAULT, CALM -> true;
-            case START -> e.time() > 0;                              // the others start by themselves
-            case SEND, SET, CANCEL, LOG, SYNC, FAIL -> false;        // what handlers do
+            case START -> e.time() > 0 || joins(e.node(), plan);     // the others start by themselves
+            case FAIL -> true;                                       // reached only if no handler has failed
+            case SEND, SET, CANCEL, LOG, SYNC -> false;              // what handlers do
         }).toList();
         var counts = new HashMap<String, Integer>();
         for (Event e : steps) {
             if (e.kind() == Kind.DELIVER || e.kind() == Kind.DROP) arrivals.computeIfAbsent(e.cause(), c -> new ArrayList<>()).add(e.time());
         }
         for (Event e : trace.ofKind(Kind.SEND)) place.put(e.seq(), counts.merge(link(e), 1, Integer::sum) - 1);
+    }
+
+    private static boolean joins(NodeId node, List<Fault> plan) {
+        return plan.stream().anyMatch(fault -> fault instanceof Fault.Join join && join.node() == node.index());
     }
 
     private void findHalts() {
@@ -81,7 +90,7 @@ final class Schedule implements EventQueue, Choices {
                 handlers.put(e.node(), e.seq());
             } else if (e.kind() == Kind.SEND || e.kind() == Kind.SYNC) {
                 effects.merge(e.node(), 1, Integer::sum);
-            } else if (Halt.is(e)) {
+            } else if (e.isHalt()) {
                 halts.put(handlers.get(e.node()), effects.get(e.node()));
             }
         }
@@ -135,6 +144,7 @@ final class Schedule implements EventQueue, Choices {
         Item item = switch (e.kind()) {
             case DELIVER, DROP -> message(e);
             case FIRE -> timer(e);
+            case FAIL -> planned.getOrDefault(e.time(), new ArrayDeque<>()).isEmpty() ? changedMessage(e) : untilItHappens(e);
             default -> untilItHappens(e);
         };
         item.time = e.time();
@@ -154,23 +164,39 @@ final class Schedule implements EventQueue, Choices {
         Item was = ofLink.get(nth);
         String text = Canon.text(was.what);
         if (!text.equals(e.payload()) && !unmarked(was.what).equals(e.payload())) throw cannot(e, "here it is " + text);
-        long key = was.key;
-        int twin = isTwin(e, was.time) ? twins.merge(e.cause(), 1, Integer::sum) : 0;
-        for (int i = 0; i < twin; i++) key = Purpose.TWIN.draw(key);
-        var item = new Item(Item.DELIVER, e.time(), was.node, was.from, was.sender, was.what, was.cause, was.said, key);
-        if (e.kind() == Kind.DROP) item.way = Item.LOST;
+        var item = new Item(Item.DELIVER, e.time(), was.node, was.from, was.sender, was.what, was.cause, was.said, was.key);
+        for (int twin = whichDuplicate(e, was.time); twin > 0; twin--) item = item.duplicate(e.time());
+        // It may have reached a paused node before a cut, which then cannot take it back.
+        item.way = e.kind() == Kind.DROP ? Item.LOST : Item.HERE;
         return item;
     }
 
+    /** 0 for the original. What its handler draws depends on it. */
+    private int whichDuplicate(Event e, long planned) {
+        if (!duplicates.isEmpty()) return duplicates.getOrDefault(e.seq(), 0);
+        return isTwin(e, planned) ? twins.merge(e.cause(), 1, Integer::sum) : 0;
+    }
+
     /**
-     * Whether the network made this message out of the other one, which was to arrive at {@code planned}. What its handler draws depends on
-     * that. A trace does not say it, but the times do; where they are another engine's, the first to arrive is taken for the original.
+     * Whether the network made this message out of the other one, which was to arrive at {@code planned}. The traces of other engines and
+     * earlier releases do not say it, but the times may; otherwise the first to arrive is taken for the original.
      */
     private boolean isTwin(Event e, long planned) {
         List<Long> both = arrivals.get(e.cause());
         boolean second = !arrived.add(e.cause());
         if (both.size() == 1 || both.getFirst() == planned || !both.contains(planned)) return second;
         return e.time() != planned;
+    }
+
+    /** A message that was changed on its way fails a run instead of arriving. Without one, this program has no such failure. */
+    private Item changedMessage(Event failure) {
+        for (NodeId sender : simulation.nodes.ids) {
+            for (Item item : sent.getOrDefault(sender + ">" + failure.node(), List.of())) {
+                boolean isUnderWay = item.open && !arrivals.containsKey(item.cause);
+                if (isUnderWay && Blame.changed(item.said.text(), sender, item.what) != null) return item;
+            }
+        }
+        return Item.action(failure.time(), failure.seq(), () -> { });
     }
 
     private Item timer(Event e) {
@@ -214,16 +240,23 @@ final class Schedule implements EventQueue, Choices {
         boolean isPicked = e.node() != null && simulation.settings.faults().stream().anyMatch(Fault.CrashAtSend.class::isInstance);
         long key = isPicked ? Picks.key(simulation.settings.seed(), e.node().index(), e.time()) : e.seq();
         return switch (e.kind()) {
-            case CRASH -> Item.action(e.time(), key, () -> crash(node(e), e.payload()));
+            // A fault by role that found no node is in no plan.
+            case FAULT -> e.detail().equals(FaultScheduler.NOBODY_TO_STRIKE)
+                    ? Item.action(e.time(), key, () -> simulation.faults.note(Kind.FAULT, null, e.detail())) : refuse(e);
+            case CRASH -> Item.action(e.time(), key, () -> crash(node(e), e.detail()));
             case RESTART, START -> Item.action(e.time(), key, () -> simulation.life.start(node(e)));
-            default -> throw cannot(e, "the cluster's settings have no such fault");
+            default -> refuse(e);
         };
     }
 
+    private static Item refuse(Event fault) {
+        throw cannot(fault, "the cluster's settings have no such fault");
+    }
+
     /** The explorer says which of the unsynced writes survive. */
-    private void crash(SimNode node, String spared) {
-        if (spared.isEmpty()) simulation.life.crash(node);
-        else simulation.life.crash(node, Spared.of(spared, node.disk().unsynced()));
+    private void crash(SimNode node, Detail detail) {
+        if (detail instanceof Detail.Spared(var keys)) simulation.life.crash(node, keys);
+        else simulation.life.crash(node);
     }
 
     /** {@code 12: 1/3 0/2; 15: 0/2}: in the handler of event 12 the second of three, then the first of two. */

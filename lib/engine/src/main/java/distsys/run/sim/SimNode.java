@@ -8,7 +8,6 @@ import distsys.model.NodeId;
 import distsys.model.Signed;
 import distsys.model.Work;
 import distsys.run.Fault;
-import distsys.run.Halt;
 import distsys.run.tape.Tape;
 import distsys.run.world.CrashedInside;
 import distsys.run.world.Host;
@@ -18,6 +17,7 @@ import distsys.run.world.NodeClock;
 import distsys.run.world.NodeDisk;
 import distsys.run.world.Peers;
 import distsys.trace.Canon;
+import distsys.trace.Detail;
 import distsys.trace.Times;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -137,7 +137,7 @@ final class SimNode implements Context, Host {
         }
         long key = run.event.nextKey();
         if (run.picks != null && up) run.picks.beforeSending(index, receiver, msg);
-        if (hasTrouble()) run.life.beforeEffect(this, () -> Halt.beforeSending(msg, to));
+        if (hasTrouble()) run.life.beforeEffect(this, () -> Detail.BeforeSending.of(msg, to));
         if (lie() == null) run.network.send(this, index, receiver, msg, key);
         else Liar.send(run.faults, this, to, msg, key);
     }
@@ -149,7 +149,7 @@ final class SimNode implements Context, Host {
 
     private void maybeCrashBeforeSync() {
         if (trouble.effects != NEVER && trouble.crashesAtSync != null && trouble.crashesAtSync.getAsBoolean()) trouble.effects = 0;
-        simulation.life.beforeEffect(this, () -> Halt.BEFORE_SYNC);
+        simulation.life.beforeEffect(this, Detail.BeforeSync::new);
     }
 
     void crashBeforeSync(BooleanSupplier isNow) {

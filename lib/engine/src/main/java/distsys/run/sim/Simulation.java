@@ -128,7 +128,8 @@ public final class Simulation<N extends Node<?>> {
             Trace schedule, Settings settings, List<NodeId> ids,
             List<? extends Supplier<? extends N>> factories, Supervision<N> claims) {
         Settings calm = settings.withLoss(0).withDuplication(0).withUntil(null).withBandwidth(0);
-        return new Simulation<>(calm, ids, factories, claims, new Schedule(schedule));
+        var order = new Schedule(schedule, settings.faults());
+        return new Simulation<>(calm, ids, factories, claims, order);
     }
 
     /** Runs to the end. */

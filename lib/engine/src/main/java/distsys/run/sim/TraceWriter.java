@@ -7,6 +7,7 @@ import distsys.run.Settings;
 import distsys.run.tape.Tape;
 import distsys.run.world.Recorder;
 import distsys.trace.Canon;
+import distsys.trace.Detail;
 import distsys.trace.Event;
 import distsys.trace.Immutable;
 import distsys.trace.Kind;
@@ -96,19 +97,21 @@ final class TraceWriter {
         add(Kind.LOG, node.index, Event.NONE, line, needsText ? Canon.text(line) : null);
     }
 
-    /** Records an event that has no value, and returns its number. The text may be null. */
-    long note(Kind kind, int node, String text) {
-        return add(kind, node, Event.NONE, null, text);
+    /** Records an event that has no value, and returns its number. */
+    long note(Kind kind, int node, Detail detail) {
+        long number = recorder.note(event.now, kind, node, detail);
+        if (Invariants.ARE_ON) invariants.check(number, event.now, kind, node, Event.NONE, detail);
+        return number;
     }
 
-    /** The same for a node's failure in the event with this number. */
-    void failed(int node, long cause, String sentence) {
-        add(Kind.FAIL, node, cause, null, recorder.keeps() ? Canon.text(sentence) : null);
+    /** The same for a node's failure. @param cause the number of its handler's event, if any */
+    long failed(int node, long cause, String sentence) {
+        return add(Kind.FAIL, node, cause, null, recorder.keeps() ? Canon.text(sentence) : null);
     }
 
     private long add(Kind kind, int node, long cause, Object value, String text) {
         long number = recorder.add(event.now, kind, node, NOBODY, NOBODY, cause, value, text);
-        if (Invariants.ARE_ON) invariants.check(number, event.now, kind, node, cause, text);
+        if (Invariants.ARE_ON) invariants.check(number, event.now, kind, node, cause, null);
         return number;
     }
 }

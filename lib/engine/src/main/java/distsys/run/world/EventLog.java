@@ -32,8 +32,7 @@ public final class EventLog extends LazyList<Event> {
         Object value = values.get(index);
         if (value == null || !e.payload().isEmpty()) return e;
         String text = e.cause() == Event.NONE ? text(value) : get((int) e.cause()).payload();
-        var whole = new Event(e.seq(), e.time(), e.node(), e.kind(), e.cause(), e.from(), e.to(),
-                text);
+        var whole = e.withPayload(text);
         events.set(index, whole);
         return whole;
     }

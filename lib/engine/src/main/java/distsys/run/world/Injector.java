@@ -2,6 +2,9 @@ package distsys.run.world;
 
 import distsys.run.Fault;
 import distsys.trace.Canon;
+import distsys.trace.Detail;
+import distsys.trace.Detail.Course;
+import distsys.trace.Detail.Disturbance;
 import distsys.trace.Kind;
 import distsys.trace.Sides;
 import distsys.trace.Times;
@@ -59,7 +62,7 @@ public final class Injector<H extends Host> {
             case Fault.TornWrites f -> node(f, f.node(), n -> n.disk().torn = true, n -> n.disk().torn = false);
             case Fault.BitRot f -> at(f, () -> {
                 String rotten = nodes[f.node()].disk().rot(world.key());
-                note(Kind.FAULT, nodes[f.node()], "BitRot(key=" + Canon.text(rotten) + ")");
+                note(Kind.FAULT, nodes[f.node()], new Disturbance("BitRot(key=" + Canon.text(rotten) + ")", Course.INSTANT));
             }, null);
             case Fault.MisdirectedWrites f -> node(f, f.node(), n -> n.disk().misdirected = true, n -> n.disk().misdirected = false);
             case Fault.DiskFull f -> node(f, f.node(), n -> n.disk().full = true, n -> n.disk().full = false);
@@ -67,7 +70,7 @@ public final class Injector<H extends Host> {
             case Fault.ClockJump f -> at(f, () -> jump(f, nodes[f.node()], f.by().toNanos()), null);
             case Fault.ClockDrift f -> at(f, () -> {
                 nodes[f.node()].clock().drift(world.now(), f.drift());
-                note(Kind.FAULT, nodes[f.node()], "ClockDrift(drift=" + Times.number(f.drift()) + ")");
+                note(Kind.FAULT, nodes[f.node()], new Disturbance("ClockDrift(drift=" + Times.number(f.drift()) + ")", Course.LASTING));
             }, null);
             case Fault.ClockStrobe f -> strobe(f);
             case Fault.Byzantine f -> node(f, f.node(), n -> n.lie(f.lie()), n -> n.lie(null));
@@ -75,18 +78,19 @@ public final class Injector<H extends Host> {
     }
 
     private void crashInside(Fault.CrashInside f, H n) {
+        var armed = new Disturbance(Canon.text(f), Course.UNTIL_CRASH);
         at(f, () -> {
             n.crashAfter(f.effects());
-            note(Kind.FAULT, n, Canon.text(f));
+            note(Kind.FAULT, n, armed);
         }, () -> {
             boolean crashed = n.crashAfter(Host.NEVER);
             if (crashed) world.restart(n);
-            else note(Kind.CALM, n, Canon.text(f));                     // it did not come that far
+            else note(Kind.CALM, n, armed);                     // it did not come that far
         });
     }
 
     private void cut(Fault f, Links.Between between) {
-        String sides = Sides.of(names(between.from()), names(between.to()), between.oneWay()).text();
+        Sides sides = Sides.of(names(between.from()), names(between.to()), between.oneWay());
         Runnable heal = () -> {
             links.heal(between);
             note(Kind.HEAL, null, sides);
@@ -114,7 +118,7 @@ public final class Injector<H extends Host> {
     }
 
     private void jump(Fault f, H n, long by) {
-        if (n.clock().jump(world.now(), by)) note(Kind.FAULT, n, "ClockJump(by=" + Times.exact(by) + ")");
+        if (n.clock().jump(world.now(), by)) note(Kind.FAULT, n, new Disturbance("ClockJump(by=" + Times.exact(by) + ")", Course.INSTANT));
         else world.fail(n, "a clock cannot show a time before zero; the fault " + Canon.text(f) + " asks for it");
     }
 
@@ -124,13 +128,13 @@ public final class Injector<H extends Host> {
 
     /** An effect that has a begin and an end, both noted with the fault's text. */
     private void during(Fault f, H n, Runnable begin, Runnable end) {
-        String text = Canon.text(f);
+        var detail = new Disturbance(Canon.text(f), Course.LASTING);
         at(f, () -> {
             begin.run();
-            note(Kind.FAULT, n, text);
+            note(Kind.FAULT, n, detail);
         }, () -> {
             end.run();
-            note(Kind.CALM, n, text);
+            note(Kind.CALM, n, detail);
         });
     }
 
@@ -139,8 +143,8 @@ public final class Injector<H extends Host> {
         if (f.until() != null) world.at(f.until(), end); else open.put(f, end);
     }
 
-    private void note(Kind kind, H n, String text) {
-        world.note(kind, n, text);
+    private void note(Kind kind, H n, Detail detail) {
+        world.note(kind, n, detail);
     }
 
     private boolean[] set(List<Integer> indices) {

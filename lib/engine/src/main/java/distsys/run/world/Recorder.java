@@ -1,5 +1,6 @@
 package distsys.run.world;
 
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.Fault;
@@ -7,6 +8,7 @@ import distsys.run.FaultPlan;
 import distsys.run.Settings;
 import distsys.run.tape.Tape;
 import distsys.trace.ClockStretch;
+import distsys.trace.Detail;
 import distsys.trace.Digest;
 import distsys.trace.Event;
 import distsys.trace.FieldReader;
@@ -41,6 +43,7 @@ public final class Recorder {
     private final Map<NodeId, FieldReader> readers = new HashMap<>();
     private final Map<Long, Long> deadlines = new HashMap<>();
     private final Map<Long, TraceDetails.Loss> losses = new HashMap<>();
+    private final Map<Long, Integer> duplicates = new HashMap<>();
     /** The first text whose content a strict digest could not cover; null if there is none. */
     private String unknown;
     private final Tape tape;
@@ -118,7 +121,15 @@ public final class Recorder {
         end = time;
         digest.add(time, kind, node, from, to, type, payload, text != null && isCurrent(kind, payload) ? text : null);
         if (strict && unknown == null && text != null && ContentMarks.hasUnknown(text)) unknown = text;
-        if (room > 0) keep(time, kind, node, from, to, cause, payload, text);
+        if (room > 0) keep(time, kind, node, from, to, cause, payload, text, Detail.NONE);
+        return seq++;
+    }
+
+    /** Takes in an event that has no value, such as a crash or a sync, and returns its number. */
+    public long note(long time, Kind kind, int node, Detail detail) {
+        end = time;
+        digest.add(time, kind, node, NOBODY, NOBODY, null);
+        if (room > 0) keep(time, kind, node, NOBODY, NOBODY, Event.NONE, null, detail.text(), detail);
         return seq++;
     }
 
@@ -134,7 +145,7 @@ public final class Recorder {
     }
 
     /** Adds the next event to the trace. */
-    private void keep(long time, Kind kind, int node, int from, int to, long cause, Object payload, String text) {
+    private void keep(long time, Kind kind, int node, int from, int to, long cause, Object payload, String text, Detail detail) {
         if (text != null) charactersLeft -= text.length();
         room = charactersLeft < 0 && seq + 1 >= fewestEvents ? 0 : room - 1;
         if (room == 0) {
@@ -143,7 +154,7 @@ public final class Recorder {
         }
         if (tape != null) tape.event(seq, time, kind);
         if (kind == Kind.FIRE && !deadlines.isEmpty()) deadlines.remove(cause, time);      // the event itself says so
-        var event = new Event(seq, time, id(node), kind, cause, id(from), id(to), text == null ? "" : text);
+        var event = new Event(seq, time, id(node), kind, cause, id(from), id(to), text == null ? "" : text, detail);
         if (log == null) events.add(event); else log.append(event, payload);
     }
 
@@ -219,6 +230,11 @@ public final class Recorder {
         if (looksAt(event)) losses.put(event, reason);
     }
 
+    /** Notes which duplicate of its message has arrived in this event. A run whose text is deferred is not meant for a replay. */
+    public void duplicate(long event, int nth) {
+        if (log == null && event < events.size()) duplicates.put(event, nth);
+    }
+
     /** The node's fields are gone, with the {@code event} of its crash; what is on its disk stays. */
     public void crashed(long event, NodeId id, NodeDisk disk) {
         readers.remove(id);
@@ -233,10 +249,21 @@ public final class Recorder {
     /** The same for a run that is described in other words. */
     public Trace trace(Map<String, String> words, List<Fault> faults, Map<NodeId, List<ClockStretch>> clocks,
                        List<? extends Node<?>> nodes) {
-        Map<String, String> all = settings.states() ? new LinkedHashMap<>(words) : words;
+        var all = new LinkedHashMap<>(words);
         // Only where somebody may look: a sweep makes thousands of traces, and each has the same plan.
         if (settings.states() && !faults.isEmpty()) all.put(FaultPlan.KEY, FaultPlan.toJson(faults));
         if (settings.states()) all.putAll(TraceDetails.settings(nodes, deadlines, losses));
+        if (!events.isEmpty()) all.putAll(TraceDetails.ofClients(clients(nodes)));
+        all.putAll(TraceDetails.ofDuplicates(duplicates));
         return new Trace(all, ids, events, changes, clocks, digest.value(), seq);
+    }
+
+    private List<NodeId> clients(List<? extends Node<?>> nodes) {
+        var clients = new ArrayList<NodeId>();
+        for (NodeId id : ids) {
+            boolean saysSo = id.index() < nodes.size() && nodes.get(id.index()) instanceof ClientNode;
+            if (saysSo || settings.clients().contains(id.index())) clients.add(id);
+        }
+        return clients;
     }
 }

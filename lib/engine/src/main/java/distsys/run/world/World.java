@@ -2,6 +2,7 @@ package distsys.run.world;
 
 import distsys.model.NodeId;
 import distsys.run.Fault;
+import distsys.trace.Detail;
 import distsys.trace.Kind;
 import java.time.Duration;
 
@@ -39,7 +40,7 @@ public interface World<H extends Host> {
     }
 
     /** Writes down a fault that struck or ended; {@code host} null for one of the network. */
-    void note(Kind kind, H host, String text);
+    void note(Kind kind, H host, Detail detail);
 
     /** Ends the run for what a fault asked of {@code host} and cannot be. */
     void fail(H host, String sentence);

@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -50,14 +51,15 @@ public final class BlocksScene implements Scene {
      * @param frames all with the same number of rows
      * @param key    the still; -1 for the end if damage remains there, and otherwise the last frame in which the copies differ most
      * @param origin the number of the first position: 0 for offsets, 1 for indices
+     * @param clients a block whose label begins with one of these names has that client's colour
      */
-    public BlocksScene(List<Copies> frames, int key, int origin) {
+    public BlocksScene(List<Copies> frames, int key, int origin, Set<String> clients) {
         this.frames = frames;
         odd = frames.stream().anyMatch(BlocksScene::hasLeader) ? Tone.WAIT : Tone.HARM;
         this.origin = origin;
         pieces = frames.stream().map(Copies::pieces).toList();
         casting = Casting.of(pieces.stream().flatMap(List::stream).flatMap(List::stream).map(piece -> piece.label().strip().split(" ")[0])
-                .distinct().toList(), Hints.NONE);
+                .distinct().toList(), clients, Hints.NONE);
         length = frames.stream().mapToInt(Copies::length).max().orElse(0);
         pitch = HEIGHT + (frames.stream().flatMap(f -> f.rows().stream()).anyMatch(row -> row.committed() > 0) ? 24 : 8);
         hasRemarks = frames.stream().anyMatch(f -> !f.remarks().isEmpty());

@@ -15,6 +15,7 @@ import distsys.trace.Kind;
 import distsys.trace.LogLine;
 import distsys.trace.Times;
 import distsys.trace.Trace;
+import distsys.trace.TraceDetails;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -71,7 +72,8 @@ public final class CopiesReader {
         if (settings.label() != null && !hasLabels && !components.isEmpty()) checkLabel();
         int stride = Math.ceilDiv(frames.size(), MOST_FRAMES), chosen = key, end = frames.size() - 1;
         List<Integer> kept = IntStream.rangeClosed(0, end).filter(i -> i % stride == 0 || i == chosen || i == end).boxed().toList();
-        return new BlocksScene(kept.stream().map(frames::get).toList(), kept.indexOf(key), hasTerms || settings.position() != null ? 1 : 0);
+        return new BlocksScene(kept.stream().map(frames::get).toList(), kept.indexOf(key), hasTerms || settings.position() != null ? 1 : 0,
+                TraceDetails.clients(trace));
     }
 
     private void checkLabel() {

@@ -1,11 +1,8 @@
 package distsys.see.cast;
 
-import distsys.model.NodeId;
 import distsys.see.canvas.Icon;
 import distsys.see.canvas.Palette;
 import distsys.see.canvas.Tone;
-import distsys.trace.Event;
-import distsys.trace.Kind;
 import distsys.trace.Trace;
 import distsys.trace.TraceDetails;
 import java.util.ArrayList;
@@ -21,14 +18,13 @@ import java.util.regex.Pattern;
 
 /**
  * Who is a person, what each node looks like, and who or what has the identity colours: the
- * followed values if there are any, and otherwise the people. A node that nothing is known about
- * is a server.
+ * followed values if there are any, and otherwise the people. The people are the clients, and
+ * whoever the author draws as a person.
  */
 public final class Casting {
 
-    /** The field in which a scripted client says what it is doing. */
-    public static final String DOING = "doing";
-    public static final Casting NONE = of(List.of(), Hints.NONE);
+    private static final List<String> FIRST = List.of("Ann", "Bob");
+    public static final Casting NONE = of(List.of(), Set.of(), Hints.NONE);
 
     /** Some words of a text, in the colour of whom or what they name. */
     public record Phrase(String text, Tone tone) {}
@@ -36,15 +32,6 @@ public final class Casting {
     private final Hints hints;
     private final Set<String> people;
     private final Map<String, Tone> identities = new LinkedHashMap<>();
-
-    /** In a class of its own, so that {@link #NONE} can be made first. */
-    private static final class Names {
-        static final Pattern PERSON = Pattern.compile("(?i:ann|bob|cy|cai|cat|cem|dan|dee|eve"
-                + "|cleo|alice|carol|dave|mallory|buyer|customers?|clerk|admin|operator|owner|you)"
-                + "|c\\d+|(?i:client).*|(?i:users?|reader|writer)-?\\d*");
-        static final Pattern CLIENT = Pattern.compile(".*Client|Script|Asker|Customer");
-        static final List<String> FIRST = List.of("Ann", "Bob");
-    }
 
     private Casting(Hints hints, Set<String> people) {
         this.hints = hints;
@@ -54,10 +41,10 @@ public final class Casting {
             return;
         }
         // Ann and Bob keep their colours from one picture to the next, even as "bob" or "Bob2".
-        for (int i = 0; i < Names.FIRST.size(); i++) {
+        for (int i = 0; i < FIRST.size(); i++) {
             for (String name : people) {
                 String firstName = name.replaceFirst("\\d+$|,.*", "");
-                if (!Names.FIRST.get(i).equalsIgnoreCase(firstName)) continue;
+                if (!FIRST.get(i).equalsIgnoreCase(firstName)) continue;
                 identities.put(name, Tone.IDENTITIES.get(i));
             }
         }
@@ -70,37 +57,21 @@ public final class Casting {
                 .ifPresent(free -> identities.putIfAbsent(name, free));
     }
 
-    /** For a picture that knows only names. */
-    public static Casting of(Collection<String> names, Hints hints) {
-        return of(names, Set.of(), hints);
-    }
-
     /** For a history, in which every row is a client's unless its name says otherwise. */
     public static Casting ofClients(Collection<String> names, Hints hints) {
-        return of(names, Set.copyOf(names), hints);
+        return of0(names, Set.copyOf(names), hints);
     }
 
     /** @param rows the names in the picture, which need not all be nodes */
     public static Casting of(Trace trace, Collection<String> rows, Hints hints) {
-        var names = new LinkedHashSet<String>();
-        var clients = new LinkedHashSet<String>();
-        TraceDetails details = TraceDetails.of(trace);
-        for (NodeId node : trace.nodes()) {
-            names.add(node.name());
-            if (Names.CLIENT.matcher(details.className(node).orElse("")).matches()) {
-                clients.add(node.name());
-            }
-        }
-        for (Event e : trace.keptOfKind(Kind.START)) {
-            if (trace.changes().getOrDefault(e.seq(), Map.of()).containsKey(DOING)) {
-                clients.add(e.node().name());
-            }
-        }
-        if (clients.containsAll(names)) clients.clear();
-        return of(rows, clients, hints);
+        return of0(rows, TraceDetails.clients(trace), hints).logged(trace, rows);
     }
 
-    private static Casting of(Collection<String> names, Set<String> clients, Hints hints) {
+    //TEMP{
+    public static Casting of(Collection<String> names, Set<String> clients, Hints hints) { return of0(names, clients, hints).logged(null, names); }
+    //}TEMP
+    /** @param clients the names of those who act for users */
+    public static Casting of0(Collection<String> names, Set<String> clients, Hints hints) {
         var people = new LinkedHashSet<String>();
         for (String name : names) {
             Icon own = hints.icons().getOrDefault(name, byName(name));
@@ -112,15 +83,28 @@ public final class Casting {
         return new Casting(hints, people);
     }
 
-    /** By the first word of the name, as in {@code bankA}; null if that says nothing. */
+    /** The thing that a name begins with, as in {@code bankA}; null if there is none. */
     private static Icon byName(String name) {
-        if (Names.PERSON.matcher(name).matches()) return Icon.PERSON;
         int end = Math.min(1, name.length());
         while (end < name.length() && Character.isLowerCase(name.charAt(end))) end++;
         String word = name.substring(0, end).toLowerCase(Locale.ROOT);
         if (Set.of("database", "db", "storage").contains(word)) return Icon.DISK;
-        return Names.FIRST.contains(name.substring(0, end)) ? Icon.PERSON : Hints.named(word);
+        return Hints.named(word);
     }
+
+    //TEMP{
+    Casting logged(Trace trace, Collection<String> rows) {
+        var old = java.util.regex.Pattern.compile("(?i:ann|bob|cy|cai|cat|cem|dan|dee|eve|cleo|alice|carol|dave|mallory|buyer|customers?|clerk|admin|operator|owner|you)|c\\d+|(?i:client).*|(?i:users?|reader|writer)-?\\d*|(Ann|Bob)[^a-z].*");
+        for (String row : rows) {
+            String cls = trace == null ? "" : trace.nodes().stream().filter(n -> n.name().equals(row)).findFirst().flatMap(TraceDetails.of(trace)::className).orElse("?");
+            boolean was = hints.icons().containsKey(row) ? hints.icons().get(row) == Icon.PERSON : old.matcher(row).matches() || byName(row) == null && !Palette.isLeader(row) && cls.matches(".*Client|Script|Asker|Customer");
+            if (was == isPerson(row)) continue;
+            String from = StackWalker.getInstance().walk(s -> s.map(f -> f.getClassName()).filter(c -> !c.startsWith("java") && !c.contains("Casting")).map(c -> c.substring(c.lastIndexOf('.') + 1)).distinct().limit(2).toList()).toString();
+            try { java.nio.file.Files.writeString(java.nio.file.Path.of("/tmp/casting.log"), (was ? "LOST " : "NEW ") + ProcessHandle.current().pid() + " " + row + " " + cls + " " + rows + " " + from + "\n", java.nio.file.StandardOpenOption.CREATE, java.nio.file.StandardOpenOption.APPEND); } catch (java.io.IOException e) { }
+        }
+        return this;
+    }
+    //}TEMP
 
     public List<String> followed() {
         return hints.followed();

@@ -1,7 +1,6 @@
 package distsys.see.lanes;
 
 import distsys.model.NodeId;
-import distsys.run.Halt;
 import distsys.see.canvas.Icon;
 import distsys.see.canvas.Tone;
 import distsys.see.lanes.LaneChart.Bar;
@@ -25,6 +24,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /** Adds a run's crashes, pauses and partitions to a chart, so that all kinds of lanes agree. */
 public final class Troubles {
@@ -93,11 +93,8 @@ public final class Troubles {
 
     private void addOutage(Event begin, double end) {
         if (at(begin) > 1 || end < 0) return;
-        boolean isCrash = begin.kind() == Kind.CRASH;
-        String why = Halt.is(begin) ? Words.inside(begin)
-                : begin.payload().isEmpty() ? "" : ": " + Words.brief(begin.payload());
-        List<String> words = !isCrash ? List.of("paused")
-                : why.isEmpty() ? List.of("crashed") : List.of("crashed" + why, "crashed");
+        List<String> words = Stream.of(Words.outage(begin),
+                begin.kind() == Kind.CRASH ? "crashed" : "paused").distinct().toList();
         chart.bars.add(new Bar(nodes.indexOf(begin.node()), at(begin), end, Style.DOWN, Tone.FAULT,
                 null, words));
     }

@@ -17,6 +17,7 @@ import distsys.trace.Packed;
 import distsys.trace.Plural;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -60,7 +61,9 @@ public final class Board {
     private static String cast(JsonNode table) {
         var names = new ArrayList<String>();
         table.get("names").forEach(name -> names.add(name.asText()));
-        Casting casting = Casting.of(names, Hints.NONE);
+        var clients = new HashSet<String>();
+        table.get("clients").forEach(name -> clients.add(name.asText()));
+        Casting casting = Casting.of(names, clients, Hints.NONE);
         List<Icon> bodies = names.stream().map(casting::body).toList();
         var outlines = new TreeMap<String, List<String>>();
         Stream.concat(bodies.stream(), Stream.of(Icon.CROWN)).forEach(icon -> outlines.put(icon.key(), icon.layers()));

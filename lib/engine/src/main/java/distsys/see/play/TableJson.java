@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import distsys.game.Effects.Effect;
 import distsys.game.Game;
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.run.explore.Envelope;
 import distsys.trace.Canon;
@@ -57,8 +58,10 @@ public final class TableJson<N extends Node<?>> {
         for (int[] part : List.of(game.start().nodes(), game.start().mail(), game.start().left())) addAll(start.addArray(), part);
         for (int[] goal : game.knownGoals()) addAll(goals.addArray(), goal);
         for (int message : game.start().mail()) writeMessage(message);
+        ArrayNode clients = json.putArray("clients");
         for (var id : game.program().ids()) {
             names.add(id.name());
+            if (game.table().node(game.start().nodes()[id.index()]) instanceof ClientNode) clients.add(id.name());
             unwritten.add(game.start().nodes()[id.index()]);
             while (!unwritten.isEmpty()) writeState(id.name(), unwritten.remove());
         }

@@ -39,9 +39,7 @@ public final class Abridged {
         for (NodeId node : nodes) ids.put(node, new NodeId(ids.size(), node.name()));
         Predicate<NodeId> shown = node -> node == null || ids.containsKey(node);
         Trace part = toEvents(trace, e -> shown.test(e.node()) && shown.test(e.from()) && shown.test(e.to()));
-        List<Event> events = part.events().stream().map(e ->
-                new Event(e.seq(), e.time(), ids.get(e.node()), e.kind(), e.cause(), ids.get(e.from()), ids.get(e.to()), e.payload()))
-                .toList();
+        List<Event> events = part.events().stream().map(e -> e.among(ids::get)).toList();
         var clocks = new HashMap<NodeId, List<ClockStretch>>();
         for (NodeId node : nodes) if (trace.clocks().containsKey(node)) clocks.put(ids.get(node), trace.clocks().get(node));
         return new Trace(trace.settings(), List.copyOf(ids.values()), events, part.changes(), clocks, trace.digest(), trace.total());

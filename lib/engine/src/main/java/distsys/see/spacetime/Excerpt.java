@@ -3,6 +3,7 @@ package distsys.see.spacetime;
 import distsys.model.NodeId;
 import distsys.see.text.Cut;
 import distsys.trace.Event;
+import distsys.trace.Packed;
 import distsys.trace.Plural;
 import distsys.trace.Trace;
 import distsys.trace.TraceDetails;
@@ -17,10 +18,11 @@ import java.util.TreeMap;
  * drawn, with the nodes' fields as they were before the first of them.
  *
  * @param word   the trace, packed
+ * @param faults the {@link FaultsJson} of those events, packed
  * @param before for each node its fields before the first event; empty if the run is carried from its start
  * @param note   which events these are, in words; empty if they are all
  */
-public record Excerpt(String word, List<Map<String, String>> before, String note) {
+public record Excerpt(String word, String faults, List<Map<String, String>> before, String note) {
 
     /** A saved page holds so much text at most: ten times as much is no string any more. */
     private static final long MOST_CHARACTERS = 200_000_000;
@@ -33,8 +35,8 @@ public record Excerpt(String word, List<Map<String, String>> before, String note
         int count = trace.events().size();
         long most = mostBytes == Integer.MAX_VALUE ? MOST_CHARACTERS : Math.min(MOST_CHARACTERS, 200L * mostBytes);
         boolean whole = trace.characters(most) <= most;
-        String word = whole ? TracePacked.write(trace) : "";
-        if (whole && word.length() <= mostBytes || count < 2) return new Excerpt(word, List.of(), "");
+        Excerpt packed = whole ? packed(trace, trace) : new Excerpt("", "", List.of(), "");
+        if (whole && packed.bytes() <= mostBytes || count < 2) return packed;
         List<Event> drawn = picture.window().events();
         int centre = picture.selected() != null ? trace.position(picture.selected().seq())
                 : drawn.isEmpty() ? 0 : trace.position(drawn.get(drawn.size() / 2).seq());
@@ -43,17 +45,25 @@ public record Excerpt(String word, List<Map<String, String>> before, String note
         if (!whole) {
             size = around(trace, centre, most);
             first = Math.clamp(centre - size / 2, 0, count - size);
-            word = TracePacked.write(part(trace, first, first + size));
+            packed = packed(trace, part(trace, first, first + size));
         }
-        while (word.length() > mostBytes && size > 1) {
-            size = (int) Math.min(size * 0.9, size * 0.95 * mostBytes / word.length());
+        while (packed.bytes() > mostBytes && size > 1) {
+            size = (int) Math.min(size * 0.9, size * 0.95 * mostBytes / packed.bytes());
             first = Math.clamp(centre - size / 2, 0, count - size);
-            word = TracePacked.write(part(trace, first, first + size));
+            packed = packed(trace, part(trace, first, first + size));
         }
         List<Event> events = trace.events().subList(first, first + size);
         String note = "To step through: events #%d to #%d of %s. A page that is saved with save(\"run.html\") holds them all."
                 .formatted(events.getFirst().seq(), events.getLast().seq(), Plural.number(trace.total()));
-        return new Excerpt(word, first == 0 ? List.of() : before(trace, trace.events().get(first - 1)), note);
+        return new Excerpt(packed.word, packed.faults, first == 0 ? List.of() : before(trace, trace.events().get(first - 1)), note);
+    }
+
+    private static Excerpt packed(Trace whole, Trace part) {
+        return new Excerpt(TracePacked.write(part), Packed.word("faults:", FaultsJson.of(whole, part)), List.of(), "");
+    }
+
+    private int bytes() {
+        return word.length() + faults.length();
     }
 
     /** How many events around the one at {@code centre} have no more characters than {@code most}; one at least. */

@@ -160,6 +160,7 @@ public final class Page {
                 .append(",\"cut\":").append(numbers(of.cut().stream())).append(",\"title\":");
         Markup.json(out, of.title());
         out.append(",\"cast\":").append(Json.of(of.cast().json(of.trace().nodes(), events)))
+                .append(",\"faults\":").append(Json.of(excerpt.faults()))
                 .append(",\"isAboutEvents\":").append(of.isAboutEvents())
                 .append(",\"drawings\":").append(Json.of(new Frames(diagram, Sheet.LANES).packed(DRAWINGS)));
         out.append(",\"fields\":");

@@ -24,7 +24,7 @@ public record Cut(Event cut, Event heal, Sides sides) {
         var latest = new HashMap<Sides, Integer>();
         for (FaultInterval fault : trace.faults()) {
             if (fault.kind() != Kind.CUT) continue;
-            Sides sides = Sides.of(fault.begin());
+            Sides sides = fault.begin().sides();
             Cut before = latest.containsKey(sides) ? cuts.get(latest.get(sides)) : null;
             if (before != null && (before.heal == null || before.heal.seq() > fault.begin().seq())) {
                 cuts.set(latest.get(sides), new Cut(before.cut, fault.end(), sides));

@@ -1,7 +1,7 @@
 package distsys.see.text;
 
 import distsys.model.NodeId;
-import distsys.run.Halt;
+import distsys.trace.Detail;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Plural;
@@ -65,12 +65,27 @@ public final class Words {
 
     /** The label on a partition's band: {@code partition: A, B | C, D, E}. */
     public static String partition(Sides sides) {
-        return "partition: " + (sides.isOneWay() ? sides(sides) : sides.joined(", ", " | "));
+        return "partition: " + separated(sides);
+    }
+
+    /** The same without its first word. */
+    public static String separated(Sides sides) {
+        return sides.isOneWay() ? sides(sides) : sides.joined(", ", " | ");
+    }
+
+    /** The label where a crash or a pause begins: {@code crashed before it saves}. */
+    public static String outage(Event begin) {
+        if (begin.kind() == Kind.PAUSE) return "paused";
+        return "crashed" + (begin.isHalt() ? inside(begin) : begin.payload().isEmpty() ? "" : ": " + brief(begin.payload()));
     }
 
     /** {@code A B from C D E}; {@code A to B (one way)} if only that direction is cut. */
     public static String sides(Sides sides) {
-        return sides.isOneWay() ? sides.joined(" ", " to ") + " (one way)" : sides.joined(" ", " from ");
+        return sides(sides, " from ");
+    }
+
+    private static String sides(Sides sides, String between) {
+        return sides.isOneWay() ? sides.joined(" ", " to ") + " (one way)" : sides.joined(" ", between);
     }
 
     /** A flag's name and value as a state: {@code not ready}, {@code has not voted}, {@code has no token}, {@code leads: no}. */
@@ -85,7 +100,7 @@ public final class Words {
         return name.matches("\\w+s\\b.*") ? name + ": no" : "not " + name;
     }
 
-    /** A type of fault in plain words: {@code clock jump}. Mirrored by {@code live/reading.js}. */
+    /** A type of fault in plain words: {@code clock jump}. */
     public static String fault(String type) {
         return type.equals("CrashInside") ? "may crash mid-step" : spaced(type);
     }
@@ -95,8 +110,9 @@ public final class Words {
     }
 
     /** The arguments of a crash inside a handler are the simulator's bookkeeping; those of other faults say how bad they are. */
-    private static String faultInFull(Event e) {
-        return e.type().equals("CrashInside") ? fault(e.type()) : e.payload();
+    public static String faultInFull(Event e) {
+        return e.detail() instanceof Detail.Disturbance(var _, var course) && course == Detail.Course.UNTIL_CRASH ? fault(e.type())
+                : e.payload();
     }
 
     /** What happened: {@code B receives Hello(3) from A}. */
@@ -113,10 +129,10 @@ public final class Words {
             case CANCEL -> node + " cancels the timer " + what;
             case LOG -> node + " says “" + said(e.payload()) + "”";
             case SYNC -> node + " makes its disk durable";
-            case CRASH -> node + " crashes" + inside(e) + (what.isEmpty() || Halt.is(e) ? "" : ": " + what);
+            case CRASH -> node + " crashes" + inside(e) + (what.isEmpty() || e.isHalt() ? "" : ": " + what);
             case RESTART -> node + " restarts";
-            case CUT -> "the network cuts " + sides(Sides.of(e));
-            case HEAL -> "the network heals" + (what.isEmpty() ? "" : ": " + sides(Sides.of(e)).replace(" from ", " and "));
+            case CUT -> "the network cuts " + sides(e.sides());
+            case HEAL -> "the network heals" + (what.isEmpty() ? "" : ": " + sides(e.sides(), " and "));
             case PAUSE -> node + " pauses";
             case RESUME -> node + " goes on";
             case FAULT -> "fault" + (node.isEmpty() ? "" : " at " + node) + ": " + faultInFull(e);
@@ -127,9 +143,16 @@ public final class Words {
 
     /** Where in its handler a node crashed: {@code  before it saves}; empty if between two handlers. */
     public static String inside(Event e) {
-        if (!Halt.is(e)) return "";
-        String sends = Halt.unsent(e);
-        return sends.isEmpty() ? " before it saves" : " before it sends " + brief(sends);
+        return inside(e, "saves", "sends");
+    }
+
+    /** The same with other verbs. */
+    public static String inside(Event e, String syncs, String sends) {
+        return switch (e.detail()) {
+            case Detail.BeforeSync _ -> " before it " + syncs;
+            case Detail.BeforeSending unsent -> " before it " + sends + " " + brief(unsent.message());
+            default -> "";
+        };
     }
 
     private static String name(NodeId id) {

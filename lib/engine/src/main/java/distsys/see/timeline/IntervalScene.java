@@ -22,7 +22,6 @@ import distsys.see.timeline.Intervals.Sort;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Plural;
-import distsys.trace.Sides;
 import distsys.trace.Trace;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -263,7 +262,7 @@ public final class IntervalScene implements LaneScene {
 
     private static String sentence(Event network) {
         return network.kind() == Kind.HEAL ? "The partition heals."
-                : "P" + Words.partition(Sides.of(network)).substring(1) + ".";
+                : "P" + Words.partition(network.sides()).substring(1) + ".";
     }
 
     /** The whole run. */

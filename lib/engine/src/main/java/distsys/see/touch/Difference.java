@@ -93,7 +93,7 @@ record Difference(Trace both, String fates) {
         for (Event e : old) {
             if (!gone.contains(e.seq())) continue;
             long cause = e.isMessage() && e.cause() != Event.NONE ? kept.getOrDefault(e.cause(), GONE + e.cause()) : Event.NONE;
-            ghosts.add(new Event(GONE + e.seq(), e.time(), e.node(), e.kind(), cause, e.from(), e.to(), e.payload()));
+            ghosts.add(new Event(GONE + e.seq(), e.time(), e.node(), e.kind(), cause, e.from(), e.to(), e.payload(), e.detail()));
         }
         return ghosts;
     }

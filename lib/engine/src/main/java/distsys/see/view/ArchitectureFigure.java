@@ -13,7 +13,6 @@ import distsys.see.cast.Bubble;
 import distsys.see.cast.BubbleRoom;
 import distsys.see.text.Words;
 import distsys.trace.Kind;
-import distsys.trace.Sides;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -237,7 +236,7 @@ final class ArchitectureFigure {
     }
 
     private static boolean isOnSmallerSide(Step step, NodeId node) {
-        return step.kind() == Kind.CUT && Sides.of(step.event).groups().stream()
+        return step.kind() == Kind.CUT && step.event.sides().groups().stream()
                 .reduce((a, b) -> b.size() < a.size() ? b : a).orElseThrow().contains(node.name());
     }
 

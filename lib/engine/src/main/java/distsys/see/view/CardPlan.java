@@ -2,7 +2,6 @@ package distsys.see.view;
 
 import distsys.model.NodeId;
 import distsys.see.canvas.Palette;
-import distsys.see.cast.Casting;
 import distsys.see.text.Fields;
 import distsys.see.text.Log;
 import distsys.see.text.Value;
@@ -46,7 +45,7 @@ final class CardPlan {
     }
 
     private final Map<String, History> fields = new LinkedHashMap<>();
-    private final Set<String> used = new HashSet<>(Set.of(Casting.DOING));
+    private final Set<String> used = new HashSet<>(Set.of("doing"));
     private Template colour, badge;
     /** The field whose value gives the colour if the author has not said; null if there is none. */
     private String state;

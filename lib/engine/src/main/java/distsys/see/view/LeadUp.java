@@ -120,7 +120,7 @@ final class LeadUp {
             Step step = one.step;
             Map<String, Step> fields = writers.computeIfAbsent(step.node(), _ -> new HashMap<>());
             if (step.node() != null) previous[step.index] = latest.put(step.node(), step);
-            if (step.kind() == Kind.CUT) cuts.put(Sides.of(step.event), step);
+            if (step.kind() == Kind.CUT) cuts.put(step.event.sides(), step);
             // A trace does not say which fields a step has read, so for the decisive ones, all of them count.
             causes.add(step.kind() == Kind.DROP ? cutsBehind(step, cuts) : distance[step.index] == 0 ? List.copyOf(fields.values())
                     : List.of());

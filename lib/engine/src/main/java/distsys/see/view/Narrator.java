@@ -118,8 +118,8 @@ final class Narrator {
     private String inNetwork(Step step) {
         Event e = step.event;
         return switch (e.kind()) {
-            case CUT -> "A partition " + effectOf(Sides.of(e));
-            case HEAL -> step.heals() ? "The partition healed" : "One partition ended, but another still " + effectOf(Sides.of(e));
+            case CUT -> "A partition " + effectOf(e.sides());
+            case HEAL -> step.heals() ? "The partition healed" : "One partition ended, but another still " + effectOf(e.sides());
             case DROP -> quoted(run.label(e.payload())) + " from " + e.from() + " to " + e.to() + " was lost" + reason(step.message);
             default -> fault(e);
         };
@@ -211,8 +211,7 @@ final class Narrator {
                     + (step.message != null && step.message.isRepeat ? " again" : "");
             case FIRE -> run.members.isClient(e.node()) ? "" : timer(Shorthand.cut(e.type()));
             case START -> "started";
-            case CRASH -> "crashed" + Shorthand.cut(Words.inside(e)).replace(" it saves", " it could sync")
-                    .replace(" it sends", " it could send");
+            case CRASH -> "crashed" + Shorthand.cut(Words.inside(e, "could sync", "could send"));
             case RESTART -> "restarted";
             case PAUSE -> "was paused";
             case RESUME -> run.isIdleResume.test(e) ? "came to the end of a pause, which changed nothing" : "resumed";

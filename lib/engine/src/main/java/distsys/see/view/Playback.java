@@ -11,7 +11,6 @@ import distsys.see.view.Face.Status;
 import distsys.trace.Event;
 import distsys.trace.FaultInterval;
 import distsys.trace.Kind;
-import distsys.trace.Sides;
 import distsys.trace.Trace;
 import distsys.trace.TraceDetails;
 import distsys.trace.TraceDetails.Loss;
@@ -137,7 +136,7 @@ final class Playback {
     private void partition(Event e, Step step) {
         cuts.removeIf(cut -> e.equals(cut.end()));
         if (e.kind() == Kind.CUT) cuts.add(comingCuts.next());
-        step.partitions = cuts.stream().map(cut -> Sides.of(cut.begin())).toList();
+        step.partitions = cuts.stream().map(cut -> cut.begin().sides()).toList();
     }
 
     private void show(Event e, Step step) {

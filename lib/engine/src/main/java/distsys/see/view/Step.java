@@ -45,7 +45,7 @@ final class Step {
 
     /** False if it ends a partition while an equal one lasts. */
     boolean heals() {
-        return kind() == Kind.HEAL && !partitions.contains(Sides.of(event));
+        return kind() == Kind.HEAL && !partitions.contains(event.sides());
     }
 
     Kind kind() {

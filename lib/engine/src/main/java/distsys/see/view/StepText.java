@@ -4,7 +4,6 @@ import distsys.see.text.Words;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Plural;
-import distsys.trace.Sides;
 import distsys.trace.Times;
 import distsys.trace.TraceDetails;
 import java.util.ArrayList;
@@ -103,7 +102,7 @@ final class StepText {
                 .filter(one -> one == cut || isFirst && !story.contains(one)).toList();
         var sentences = new ArrayList<String>();
         Narrator.grouped(cuts, this::recovery).forEach((healing, together) -> {
-            List<String> effects = together.stream().map(one -> Narrator.effectOf(Sides.of(one.event))).distinct().toList();
+            List<String> effects = together.stream().map(one -> Narrator.effectOf(one.event.sides())).distinct().toList();
             if (effects.size() > MOST_CUTS) effects = List.of(effects.getFirst(), "made " + (effects.size() - 1) + " more cuts");
             sentences.add((sentences.isEmpty() ? "A partition " : "Another ") + Narrator.list(effects) + "." + healing);
         });
@@ -121,7 +120,7 @@ final class StepText {
         String verb = kind == Kind.HEAL ? "healed" : kind == Kind.RESTART ? "restarted" : "resumed";
         return run.steps.subList(Math.min(fault.index, end), end).stream()
                 .filter(one -> one.kind() == kind && Objects.equals(one.node(), fault.node()) && !run.isIdleResume.test(one.event))
-                .filter(one -> kind != Kind.HEAL || !one.partitions.contains(Sides.of(fault.event)))
+                .filter(one -> kind != Kind.HEAL || !one.partitions.contains(fault.event.sides()))
                 .findFirst().filter(one -> !story.contains(one))
                 .map(one -> " It " + verb + " at " + time(one.time) + ".").orElse("");
     }

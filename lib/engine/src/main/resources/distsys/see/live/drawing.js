@@ -20,15 +20,13 @@ function interpolate(from, to, value) {
 /** Partitions as bands: for each its begin and end and the rows below which it runs. */
 function cuts(story) {
   return story.troubles.filter(o => o.kind === "cut").map(o => {
-    const parts = o.what.split(/[/|]/).map(p => p.trim().split(/[\s,{}[\]]+/));
-    const side = story.names.map(n => { let s = -1; parts.forEach((p, k) => { if (p.includes(n)) s = k; }); return s; });
-    const gaps = [];
+    const {side} = o, gaps = [];
     let last = -1;
     for (const i of story.lines.filter(i => side[i] >= 0)) {
       if (last >= 0 && side[i] !== side[last]) gaps.push(story.row[last]);
       last = i;
     }
-    return {...o, side, gaps};
+    return {...o, gaps};
   });
 }
 
@@ -142,11 +140,11 @@ function Picture(svg, story, {notes, cut, title, selected, cast, knots = [], pat
     for (const o of story.troubles.filter(o => o.node >= 0 && span(o))) {
       const [x1, x2] = span(o), y = Y(o.node);
       if (o.kind === "pause") pauses.push([x1, y - 4, Math.max(x1 + 3, x2), y + 4]);
-      if (o.kind === "fault" && inView(o.from)) signs.push({text: faultName(story.type(o.from)), isFault: true, point: [x1, y]});
+      if (o.kind === "fault" && inView(o.from)) signs.push({text: o.label, isFault: true, point: [x1, y]});
     }
     for (const c of bands.filter(span)) {
       const [x1, x2] = span(c);
-      c.gaps.forEach((g, k) => shown.push({box: [x1, gapBelow(g) - half, Math.max(x1 + 6, x2), gapBelow(g) + half], text: k ? "" : parted(c.what)}));
+      c.gaps.forEach((g, k) => shown.push({box: [x1, gapBelow(g) - half, Math.max(x1 + 6, x2), gapBelow(g) + half], text: k ? "" : c.what}));
     }
     const corners = story.lines.filter(i => cutAt.has(i)).map(i => [markX(cutAt.get(i)), Y(i)]);
     if (corners.length) { corners.unshift([corners[0][0], corners[0][1] - 28]); corners.push([corners.at(-1)[0], corners.at(-1)[1] + 28]); }

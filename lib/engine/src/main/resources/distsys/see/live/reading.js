@@ -97,19 +97,14 @@ function said(payload) {
   return payload.slice(start, Math.min(end, payload.length)).replaceAll('\\"', '"').replaceAll("\\\\", "\\");
 }
 
-const sides = payload => payload.includes("/>") ? payload.trim().replace(/\s*\/>\s*/g, " to ") + " (one way)"
-  : payload.trim().replace(/\s*[/|]\s*/g, " from ");
-/** The same for a label, as Words.partition writes it. */
-const parted = payload => payload.includes("/>") ? sides(payload) : payload.trim().replace(/\s+/g, ", ").replace(/(, )?[/|](, )?/g, " | ");
-
-const faultName = type => type === "CrashInside" ? "may crash mid-step" : type.replace(/([a-z])([A-Z])/g, "$1 $2").toLowerCase();
-const faultInFull = payload => payload.startsWith("CrashInside(") ? faultName("CrashInside") : payload;
-
 /** Words from a learner that run from right to left, or turn others round, keep to themselves. */
 const alone = s => /[\u0590-\u08FF\u200F\u202A-\u202E\u2066-\u2069\uFB1D-\uFDFF\uFE70-\uFEFC]/.test(s) ? "\u2068" + s + "\u2069" : s;
 
-/** All that is asked of one trace; lost holds what is not in it, the fields of each node before its first event; lines the nodes that are drawn, from the top. */
-function Story(t, lost, lines) {
+/**
+ * All that is asked of one trace; lost holds what is not in it, the fields of each node before its first event; lines the nodes that are
+ * drawn, from the top. The faults and their sentences come from FaultsJson.java.
+ */
+function Story(t, lost, lines, [faults, sentences]) {
   const row = t.names.map(() => 0);
   lines.forEach((node, k) => { row[node] = k; });
   const count = t.seq.length, place = new Map();
@@ -125,7 +120,9 @@ function Story(t, lost, lines) {
   const name = n => n < 0 ? "?" : t.names[n];
   const short = payload => { if (!briefs.has(payload)) briefs.set(payload, alone(brief(payload))); return briefs.get(payload); };
 
+  const worded = new Map(sentences);
   function deed(i) {
+    if (worded.has(t.seq[i])) return alone(worded.get(t.seq[i]));
     const what = short(t.what[i]), node = t.node[i] < 0 ? "" : t.names[t.node[i]];
     switch (t.kind[i]) {
       case "start": return node + " starts";
@@ -137,14 +134,9 @@ function Story(t, lost, lines) {
       case "cancel": return node + " cancels the timer " + what;
       case "log": return node + " says “" + alone(said(t.what[i])) + "”";
       case "sync": return node + " makes its disk durable";
-      case "crash": return node + " crashes" + (what ? ": " + what : "");
       case "restart": return node + " restarts";
-      case "cut": return "the network cuts " + alone(sides(t.what[i]));
-      case "heal": return "the network heals" + (what ? ": " + sides(t.what[i]).replaceAll(" from ", " and ") : "");
       case "pause": return node + " pauses";
       case "resume": return node + " goes on";
-      case "fault": return "fault" + (node ? " at " + node : "") + ": " + alone(faultInFull(t.what[i]));
-      case "calm": return "over" + (node ? " at " + node : "") + ": " + alone(faultInFull(t.what[i]));
       default: return node + " fails: " + alone(t.what[i]);
     }
   }
@@ -186,31 +178,11 @@ function Story(t, lost, lines) {
     return all;
   }
 
-  // What goes wrong, from when to when. Mirrors FaultPairing.java: an end belongs to the earliest equal fault that is still open.
-  const troubles = [], open = new Map();
-  const begin = (key, o) => {
-    if (!open.has(key)) open.set(key, []);
-    open.get(key).push(o);
-    troubles.push(o);
-  };
-  const finish = (key, i, most = 1) => { for (const o of open.get(key)?.splice(0, most) ?? []) o.until = i; };
-  for (let i = 0; i < count; i++) {
-    const n = t.node[i], what = t.what[i];
-    switch (t.kind[i]) {
-      case "crash": finish("pause" + n, i, Infinity); begin("crash" + n, {kind: "crash", node: n, from: i, until: count}); break;
-      case "restart": finish("crash" + n, i); break;
-      case "pause": begin("pause" + n, {kind: "pause", node: n, from: i, until: count}); break;
-      case "resume": finish("pause" + n, i); break;
-      case "cut": begin("cut" + what, {kind: "cut", node: -1, what, from: i, until: count}); break;
-      case "heal":
-        if (what.trim()) finish("cut" + what, i);
-        else for (const key of open.keys()) if (key.startsWith("cut")) finish(key, i, Infinity);
-        break;
-      case "fault": begin("fault" + n + what, {kind: "fault", node: n, what: faultInFull(what), from: i,
-        until: what.startsWith("ClockJump(") || what.startsWith("BitRot(") ? i : count}); break;
-      case "calm": finish("fault" + n + what, i); break;
-    }
-  }
+  // What goes wrong, from when to when.
+  const troubles = faults.map(([first, last, label, what, side]) => {
+    const from = place.get(first);
+    return {kind: t.kind[from], node: t.node[from], from, until: place.get(last) ?? count, label, what, side};
+  });
   const wrongAt = i => troubles.filter(o => o.from <= i && i < o.until);
 
   /** The messages on their way just after event i. */

@@ -360,7 +360,7 @@ function enliven(root, story, drawings, options) {
     const flying = story.onTheWay(i), words = [];
     if (flying.length) words.push("On the way: " + flying.slice(-MOST_FLYING).map(j => story.short(story.what[j]) + " " + story.name(story.from[j]) + "→" + story.name(story.to[j]) + " (#" + seq(j) + ")").join(", ")
       + (flying.length > MOST_FLYING ? " and " + number(flying.length - MOST_FLYING) + " more" : ""));
-    for (const o of wrong) if (o.node < 0) words.push((o.kind === "cut" ? "Partition: " + parted(o.what) : "Fault: " + o.what) + " since " + time(story.time[o.from]));
+    for (const o of wrong) if (o.node < 0) words.push((o.kind === "cut" ? "Partition: " + o.what : "Fault: " + o.what) + " since " + time(story.time[o.from]));
     network.textContent = words.join(". ");
   }
   function chip(n, field, f, changed) {

@@ -11,7 +11,8 @@ const FATE_LOOKS = {s: "rest ds-s", m: "id1 ds-m", n: "id2 ds-n", g: "fault ds-g
 function Changed(answer) {
   const trace = read(answer.trace), {fates} = answer, counts = new Map(), messages = new Map();
   const isActive = new Set([...trace.from, ...trace.to]), all = trace.names.map((_, node) => node);
-  const story = Story(trace, all.map(() => ({})), all.length > 8 && isActive.size > 2 ? all.filter(node => isActive.has(node)) : all);
+  const lines = all.length > 8 && isActive.size > 2 ? all.filter(node => isActive.has(node)) : all;
+  const story = Story(trace, all.map(() => ({})), lines, JSON.parse(answer.faults));
   for (let i = 0; i < story.count; i++) {
     if (fates[i] === "g") continue;
     if (story.kind[i] === "send") {

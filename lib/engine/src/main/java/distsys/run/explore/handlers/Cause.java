@@ -1,12 +1,15 @@
 package distsys.run.explore.handlers;
 
 import distsys.model.NodeId;
-import distsys.run.Spared;
 import distsys.run.explore.Label;
 import distsys.run.explore.Scope;
 import distsys.trace.Canon;
+import distsys.trace.Detail;
+import distsys.trace.DetailText;
+import distsys.trace.Kind;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** What makes one node take a step. */
 public sealed interface Cause {
@@ -67,11 +70,11 @@ public sealed interface Cause {
     record Crash(Set<String> kept) implements Cause {
         /** The crash that a label speaks of. */
         public static Crash of(Label label, Local local) {
-            return new Crash(Spared.of(label.payload(), local.unsynced.keySet()));
+            return new Crash(DetailText.read(Kind.CRASH, label.payload()) instanceof Detail.Spared(var keys) ? keys : Set.of());
         }
 
         @Override public Label label(NodeId node, Local local, List<Integer> draws) {
-            String spared = local.unsynced.isEmpty() ? "" : Spared.words(kept);
+            String spared = local.unsynced.isEmpty() ? "" : new Detail.Spared(new TreeSet<>(kept)).text();
             return new Label(Label.Kind.CRASH, node, null, spared, draws);
         }
 

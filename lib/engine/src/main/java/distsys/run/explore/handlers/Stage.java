@@ -11,7 +11,6 @@ import distsys.model.NodeId;
 import distsys.model.Signed;
 import distsys.model.Steps;
 import distsys.model.Work;
-import distsys.run.Halt;
 import distsys.run.Script;
 import distsys.run.explore.Scope;
 import distsys.run.explore.values.Copier;
@@ -21,6 +20,7 @@ import distsys.run.world.Blame;
 import distsys.run.world.CaughtErrors;
 import distsys.run.world.Deletion;
 import distsys.trace.Canon;
+import distsys.trace.Detail;
 import distsys.trace.Immutable;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ public final class Stage {
      * A place inside a handler at which its node may crash: after this many sends and syncs, of which {@code sent} were sends.
      *
      * @param node   as it is there
-     * @param before what would have come next, in words of {@link Halt}
+     * @param before what would have come next, as the text of a {@link Detail.Halt}
      */
     public record Gap(int effects, int sent, Node<?> node, TreeMap<String, Object> durable, String before) {}
 
@@ -222,9 +222,9 @@ public final class Stage {
     }
 
     /** A send or a sync is about to come. Before the first one a crash is the same as one before the handler, if the node was there then. */
-    private void effect(Supplier<String> before) {
+    private void effect(Supplier<Detail.Halt> before) {
         if ((effects++ > 0 || isFirstStart) && gaps instanceof ArrayList<Gap> && node != null) {
-            gaps.add(new Gap(effects - 1, sent.size(), copier.node(node), new TreeMap<>(durable), before.get()));
+            gaps.add(new Gap(effects - 1, sent.size(), copier.node(node), new TreeMap<>(durable), before.get().text()));
         }
     }
 
@@ -282,7 +282,7 @@ public final class Stage {
             mustRun("send(…)");
             if (to == null || to.index() >= ids.size()) throw new IllegalArgumentException("there is no node " + to + " to send " + Canon.text(msg) + " to");
             try (var _ = Tape.mute()) {
-                effect(() -> Halt.beforeSending(msg, to));
+                effect(() -> Detail.BeforeSending.of(msg, to));
                 journal.sent(id, ids.get(to.index()), msg);
                 byte[] frozen = encoder.clear().put(msg.getClass(), msg).bytes();
                 sent.add(new Sent(ids.get(to.index()), msg, frozen, Immutable.is(msg) ? null : Canon.text(msg)));
@@ -374,7 +374,7 @@ public final class Stage {
         @Override public void sync() {
             mustRun("disk()");
             try (var _ = Tape.mute()) {
-                effect(() -> Halt.BEFORE_SYNC);
+                effect(Detail.BeforeSync::new);
             }
             durable = writable(durable);
             unsynced.forEach((key, value) -> Deletion.settle(durable, key, value));

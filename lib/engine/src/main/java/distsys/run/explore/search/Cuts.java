@@ -139,9 +139,9 @@ public final class Cuts {
         return new Fault.Cut(Duration.ofNanos(at), until == null ? null : Duration.ofNanos(until), c.from, c.to, c.oneWay);
     }
 
-    /** As traces name the two sides: {@code A B / C}. */
-    public String sides(int cut) {
+    /** Whom it separates. */
+    public Sides sides(int cut) {
         Cut c = all.get(cut);
-        return Sides.of(listed(c.from), listed(c.to), c.oneWay).text();
+        return Sides.of(listed(c.from), listed(c.to), c.oneWay);
     }
 }

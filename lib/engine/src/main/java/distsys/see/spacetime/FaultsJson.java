@@ -1,0 +1,54 @@
+package distsys.see.spacetime;
+
+import distsys.see.text.Cut;
+import distsys.see.text.Json;
+import distsys.see.text.Words;
+import distsys.trace.Event;
+import distsys.trace.FaultInterval;
+import distsys.trace.Kind;
+import distsys.trace.Trace;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/** A run's faults for {@code live/reading.js}, which neither pairs them nor reads their payloads. */
+public final class FaultsJson {
+
+    private static final Set<Kind> WORDED =
+            EnumSet.of(Kind.CRASH, Kind.CUT, Kind.HEAL, Kind.FAULT, Kind.CALM);
+
+    private FaultsJson() {}
+
+    /**
+     * Two lists. The first has each fault: the numbers of its first and last event, or -1 if it does
+     * not end; a short name; a description; and for a partition, the side of each node, or -1. The
+     * second has the number and the sentence of each event that needs those facts.
+     *
+     * @param part the events of the run that the page holds
+     */
+    public static String of(Trace whole, Trace part) {
+        var faults = new ArrayList<List<Object>>();
+        for (Cut cut : Cut.of(whole)) {
+            if (!part.has(cut.cut().seq())) continue;
+            faults.add(List.of(cut.cut().seq(), numberOf(cut.heal()), "partition",
+                    Words.separated(cut.sides()), whole.nodes().stream().map(cut::side).toList()));
+        }
+        for (FaultInterval fault : whole.faults()) {
+            Event begin = fault.begin();
+            if (fault.kind() == Kind.CUT || !part.has(begin.seq())) continue;
+            boolean isOutage = fault.isOutage();
+            faults.add(List.of(begin.seq(), numberOf(fault.end()),
+                    isOutage ? Words.outage(begin) : Words.fault(begin.type()),
+                    isOutage ? "" : Words.faultInFull(begin), List.of()));
+        }
+        faults.sort(Comparator.comparingLong(fault -> (long) fault.getFirst()));
+        return Json.of(List.of(faults, part.events().stream().filter(e -> WORDED.contains(e.kind()))
+                .map(e -> List.of(e.seq(), Words.deed(e))).toList()));
+    }
+
+    private static long numberOf(Event event) {
+        return event == null ? Event.NONE : event.seq();
+    }
+}

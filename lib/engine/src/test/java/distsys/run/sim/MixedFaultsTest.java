@@ -1,0 +1,40 @@
+package distsys.run.sim;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import distsys.Depth;
+import distsys.Run;
+import distsys.trace.Trace;
+import java.util.ArrayList;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("A run with overlapping faults of any kinds")
+class MixedFaultsTest {
+
+    private static final int SEEDS = Depth.of(400, 10_000);
+
+    @Test void isTheSameRunWhenItIsReplayed() {
+        var different = new ArrayList<String>();
+        for (int seed = 1; seed <= SEEDS; seed++) {
+            Run<?> run = MixedFaults.of(seed).run(MixedFaults.END);
+            try {
+                Run<?> again = MixedFaults.of(seed).replay(run.trace());
+                boolean isSame = run.events().equals(again.events())
+                        && run.trace().changes().equals(again.trace().changes())
+                        && run.failure().equals(again.failure());
+                if (!isSame) different.add(seed + " differs");
+            } catch (IllegalArgumentException refused) {
+                different.add(seed + ": " + refused.getMessage());
+            }
+        }
+        assertEquals("", String.join("\n", different));
+    }
+
+    @Test void hasTheSameFactsWhenItIsReadFromItsText() {
+        for (int seed = 1; seed <= SEEDS / 4; seed++) {
+            Trace trace = MixedFaults.of(seed).run(MixedFaults.END).trace();
+            assertEquals(trace, Trace.parse(trace.toText()), "seed " + seed);
+        }
+    }
+}
