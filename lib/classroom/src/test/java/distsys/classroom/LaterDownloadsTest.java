@@ -298,6 +298,59 @@ class LaterDownloadsTest extends QuickWeek {
         assertEquals("11", totals().get("Ann"));
     }
 
+    private void give(int code, String who, int day) throws Exception {
+        grade(code, "--layout", "canvas", "--handed-in", who + "=2026-12-" + day + "T12:00Z");
+    }
+
+    private void annIsLate() throws Exception {
+        annHandsIn("_LATE", Map.of(CLOCK, 7, LOCK, 10));
+        canvas(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Ann", "Ann/" + CLOCK})
+    void aTimeThatCameBeforeItsMailIsAskedAboutForTheUpload(String who) throws Exception {
+        annIsLate();
+        give(0, "Ann", 19);
+        give(0, who, 23);
+        changed(write("in/Ann.ipynb", answer(CLOCK, 10)), "2027-01-06T09:00:00Z");
+        grade(1, "--layout", "canvas", "--handed-in", who + "=2026-12-23T12:01Z");
+        grade(0, "--handed-in", "Ann/" + LOCK + "=2026-12-19T12:00Z",
+                "--handed-in", "Ann/" + CLOCK + "=2026-12-19T12:00Z");
+        assertEquals("15", totals().get("Ann"));
+    }
+
+    @Test void aCorrectionCountsWhicheverFormTheTimeWasGivenIn() throws Exception {
+        annIsLate();
+        give(1, "Ann/" + CLOCK, 23);
+        give(0, "Ann/" + LOCK, 23);
+        give(0, "Ann", 19);
+        assertEquals("15", totals().get("Ann"));
+        annHandsIn("_LATE", Map.of(CLOCK, 10, LOCK, 10));
+        give(0, "Ann", 23);
+        give(0, "Ann/" + CLOCK, 21);
+        assertEquals("16", totals().get("Ann"));
+    }
+
+    @Test void aCorrectionOfAMailsTimeSparesTheUpload() throws Exception {
+        annHandsIn("", Map.of(CLOCK, 10));
+        canvas(0);
+        changed(write("in/Ann.ipynb", answer(LOCK, 10)), "2027-01-06T09:00:00Z");
+        give(0, "Ann/" + LOCK, 29);
+        give(0, "Ann", 20);
+        assertEquals("18", totals().get("Ann"));
+    }
+
+    @Test void aCorrectedTimeFromTheShellsHistoryLeavesNewerFilesAlone() throws Exception {
+        annIsLate();
+        give(0, "Ann", 20);
+        give(0, "Ann", 19);
+        annHandsIn("_LATE", Map.of(CLOCK, 10, LOCK, 10));
+        give(0, "Ann", 23);
+        give(0, "Ann", 20);
+        assertEquals("14", totals().get("Ann"));
+    }
+
     @Test void anEarlierTimeHoldsWhateverComesLater() throws Exception {
         annHandsIn("_LATE", Map.of(CLOCK, 2, LOCK, 5));
         canvas(1);
@@ -317,6 +370,9 @@ class LaterDownloadsTest extends QuickWeek {
         assertHas(grade(0, "--handed-in", "ann_11/" + CLOCK + "=2026-12-20T12:00Z"), "instead of");
         assertEquals("17", totals().get("Ann"));
         assertHas(grade(64, "--handed-in", "Ann/15-lok=2026-12-20"), LOCK);
+        assertHas(grade(64, "--handed-in", "Ann/lock=2026-12-20"), "exercise");
+        assertHas(grade(64, "--handed-in", "Ann=2026-12-20"), "more than once");
+        assertHas(grade(64, "--handed-in", "Ann/" + READING + "=2026-12-20"), "has no answer");
         grade(0, "--handed-in", "ann_11/" + CLOCK + "=none");
         assertEquals("18", totals().get("Ann"));
     }

@@ -1,6 +1,7 @@
 package distsys.classroom.intake;
 
 import com.fasterxml.jackson.core.type.TypeReference;
+import distsys.classroom.files.WrongUse;
 import distsys.classroom.marks.HandInTime;
 import distsys.classroom.results.Store;
 import distsys.classroom.roster.ClassList;
@@ -11,47 +12,61 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Which answers each time from {@code --handed-in} is about. The option names no file, and stays in
  * the settings. So a time is tied to answers when it is first seen, and an answer that arrives later
- * never gets it.
+ * never gets it. Where it could be about either of two hand-ins, the instructor is asked.
  */
 final class GivenTimes {
 
-    private static final String FILE = "handed-in.txt";
+    private static final String FILE = "given-times.txt";
 
     /**
      * @param exercise the one that the option names; empty if it names none
      * @param time     as it was typed, so that a corrected {@code --time-zone} does not make it new
-     * @param replaced the times that it has corrected, the latest last
      * @param wasAsked whether its answers had no time
      * @param files    the digest of the student's files when it was given
      * @param ofMail   whether it is about mailed work, and so says nothing about the platform's
      * @param answers  the keys of those that it is about
      * @param older    the keys of those that the platform had already, and so are no later
      */
-    record Given(String exercise, String time, List<String> replaced, boolean wasAsked,
-                 String files, boolean ofMail, TreeSet<String> answers, TreeSet<String> older) {
+    record Given(String exercise, String time, boolean wasAsked, String files, boolean ofMail,
+                 TreeSet<String> answers, TreeSet<String> older) {
 
-        Given correctedTo(String other, String now) {
-            List<String> before = Stream.concat(replaced.stream(), Stream.of(time)).toList();
-            return new Given(exercise, other, before, wasAsked, now, ofMail, answers, older);
+        Given {
+            exercise = Objects.requireNonNullElse(exercise, "");
         }
+    }
 
-        boolean namesExercise() {
-            return !exercise.isEmpty();
-        }
+    /** What {@link #tie} has done with a time. */
+    sealed interface Tie {
+        record Unchanged() implements Tie {}
+
+        /** It belongs to other answers than those that it may now be meant for. */
+        record Taken() implements Tie {}
+
+        /** @param replaced the time that was given for its answers before; empty if none was */
+        record New(Given given, String replaced) implements Tie {}
+    }
+
+    /** What is known about the answers without any time from the instructor. */
+    interface Evidence {
+        HandInTime timeOf(Answer answer);
+
+        /** Whether nothing but the instructor can say when it arrived. */
+        boolean lacksTime(Answer answer);
+
+        /** Whether it was in an earlier version of the files. */
+        boolean isOlder(Answer answer);
     }
 
     private final Store store;
@@ -67,16 +82,6 @@ final class GivenTimes {
         store.load(FILE, new TypeReference<Map<String, List<Given>>>() {}).orElse(Map.of())
                 .forEach((key, own) -> students.lookUp(key).ifPresent(named -> named.students()
                         .forEach(student -> given.put(student, new ArrayList<>(own)))));
-    }
-
-    /** What {@link #tie} has done with a time. */
-    sealed interface Tie {
-        record Unchanged() implements Tie {}
-
-        /** It belongs to other answers than those that need a time. */
-        record Taken() implements Tie {}
-
-        record New(Given given) implements Tie {}
     }
 
     /**
@@ -95,61 +100,84 @@ final class GivenTimes {
     }
 
     /**
-     * Ties a new time to the answers that need one. If none does, it corrects the time that was
-     * given for these files, or else overrules the platform for what is new in them.
+     * Ties a new time to the answers that need one. If none does, it replaces the time that was
+     * given, or else overrules the platform for what is new in the files.
      *
-     * @param exercise  the one that the option names; empty if it names none
-     * @param needsTime whether nothing but the instructor can say when an answer arrived
-     * @param isOlder   whether an answer was in an earlier version of the files
+     * @param exercise the one that the option names; empty if it names none
+     * @throws IllegalArgumentException if it is unclear which answers are meant
      */
-    Tie tie(StudentWork work, String exercise, String time, Predicate<Answer> needsTime,
-            Predicate<Answer> isOlder) {
+    Tie tie(StudentWork work, String exercise, String time, Evidence evidence) {
         Student student = work.student();
+        if (exercise.isEmpty() && work.stamps().findAny().isEmpty()) return new Tie.Unchanged();
         List<Answer> meant = work.answers().stream()
                 .filter(one -> exercise.isEmpty() || one.exercise().equals(exercise)).toList();
-        if (exercise.isEmpty() ? work.stamps().findAny().isEmpty() : meant.isEmpty()) {
-            return new Tie.Unchanged();
+        List<Answer> needy = meant.stream()
+                .filter(one -> !covers(student, one) && evidence.lacksTime(one)).toList();
+        Optional<Tie> repeated = asRepeated(student, exercise, time, meant, needy);
+        if (repeated.isPresent()) return repeated.get();
+        if (!exercise.isEmpty() && meant.isEmpty()) {
+            throw WrongUse.because("--handed-in: " + student.name() + " has no answer to "
+                    + exercise + "; give its time once it is among the submissions");
         }
-        String now = files.get(student);
+        List<Answer> asked = !needy.isEmpty() ? needy : meant.stream().filter(one ->
+                covers(student, one) && !applyTo(student, one, evidence.timeOf(one)).isExact())
+                .toList();
+        // Mailed work comes first, since it did not arrive together with the platform's.
+        List<Answer> mailed = asked.stream().filter(Answer::isMailed).toList();
+        List<Answer> answers = !mailed.isEmpty() ? mailed
+                : !asked.isEmpty() ? asked : overruled(student, meant, evidence);
+        String replaced = answers.stream().flatMap(one -> latest(student, one).stream())
+                .map(Given::time).findFirst().orElse("");
+        boolean ofMail = !answers.isEmpty() && answers.stream().allMatch(Answer::isMailed);
+        var tied = new Given(exercise, time, !asked.isEmpty(), files.get(student), ofMail,
+                keys(answers, _ -> true),
+                keys(meant, one -> !ofMail && one.stamp().source().isPlatform()));
+        of(student).add(tied);
+        return new Tie.New(tied, replaced);
+    }
+
+    /** Empty unless an earlier run has seen this time, in the settings or in a repeated command. */
+    private Optional<Tie> asRepeated(Student student, String exercise, String time,
+                                     List<Answer> meant, List<Answer> needy) {
         List<Given> earlier = of(student).stream().filter(one -> one.exercise().equals(exercise))
                 .toList();
-        List<Answer> open = meant.stream().filter(one -> !covers(student, one)).toList();
-        List<Answer> needy = open.stream().filter(needsTime).toList();
         for (Given same : earlier.reversed()) {
             if (!instant(same.time()).equals(instant(time))) continue;
-            if (same.files().equals(now)) {
-                // The same files may answer more exercises once those are due.
+            boolean hasSameFiles = same.files().equals(files.get(student));
+            if (same != earlier.getLast()) {
+                boolean isInForce = meant.stream().anyMatch(one -> isFrom(same, student, one));
+                // For the very same files, the instructor may take a correction back.
+                return hasSameFiles && !isInForce ? Optional.empty() : Optional.of(new Tie.Taken());
+            }
+            // The same files may answer more exercises once those are due.
+            if (hasSameFiles) {
                 same.answers().addAll(keys(needy, one -> one.isMailed() == same.ofMail()));
             }
             boolean isEnough = needy.stream().allMatch(one -> covers(student, one));
-            return same == earlier.getLast() && isEnough ? new Tie.Unchanged() : new Tie.Taken();
+            return Optional.of(isEnough ? new Tie.Unchanged() : new Tie.Taken());
         }
-        // A plain file that does not seem late is no reason to give another time.
-        List<Answer> fresh = open.stream().filter(isOlder.negate())
-                .filter(one -> earlier.isEmpty() || one.stamp().source().isPlatform()).toList();
-        Given last = earlier.isEmpty() ? null : earlier.getLast(), tied;
-        if (!needy.isEmpty()) {
-            tied = given(exercise, time, true, now, needy, meant);
-        } else if (last != null && (last.files().equals(now) || fresh.isEmpty())) {
-            of(student).remove(last);
-            tied = last.correctedTo(time, now);
-        } else {
-            List<Answer> timed = meant.stream().filter(one -> covers(student, one)).toList();
-            List<Answer> overruled = !exercise.isEmpty() && !timed.isEmpty() ? timed
-                    : fresh.isEmpty() ? open : fresh;
-            tied = given(exercise, time, false, now, overruled, meant);
-        }
-        of(student).add(tied);
-        return new Tie.New(tied);
+        return Optional.empty();
     }
 
-    /** Mailed work comes first, since it did not arrive together with the platform's. */
-    private static Given given(String exercise, String time, boolean wasAsked, String files,
-                               List<Answer> answers, List<Answer> meant) {
-        boolean ofMail = answers.stream().anyMatch(Answer::isMailed);
-        return new Given(exercise, time, List.of(), wasAsked, files, ofMail,
-                keys(answers, one -> one.isMailed() == ofMail),
-                keys(meant, one -> !ofMail && one.stamp().source().isPlatform()));
+    /** The answers of the one hand-in that a time which no one has asked for can be about. */
+    private List<Answer> overruled(Student student, List<Answer> meant, Evidence evidence) {
+        List<Answer> timed = meant.stream().filter(one -> covers(student, one)).toList();
+        List<Answer> fresh = meant.stream()
+                .filter(one -> !covers(student, one) && !evidence.isOlder(one)).toList();
+        if (timed.isEmpty()) {
+            return fresh.isEmpty() ? meant : fresh;
+        }
+        boolean hasNewUpload = !of(student).getLast().files().equals(files.get(student))
+                && fresh.stream().anyMatch(one -> one.stamp().source().isPlatform());
+        long times = timed.stream().map(one -> instant(latest(student, one).orElseThrow().time()))
+                .distinct().count();
+        if (times == 1 && !hasNewUpload) return timed;
+        boolean isOneExercise = meant.stream().map(Answer::exercise).distinct().count() == 1;
+        throw WrongUse.because("--handed-in: " + student.name() + " has handed in more than once, "
+                + "so it is unclear which files you mean; " + (isOneExercise
+                        ? "remove their times with =none in a run of its own, or use --mark"
+                        : "name the exercise, as in \"" + student.name() + "/"
+                                + timed.getFirst().exercise() + "=TIME\""));
     }
 
     private static TreeSet<String> keys(List<Answer> answers, Predicate<Answer> which) {
@@ -162,55 +190,49 @@ final class GivenTimes {
 
     /** Whether a time has been given for this answer. */
     boolean covers(Student student, Answer answer) {
-        return about(student, answer).isPresent();
+        return latest(student, answer).isPresent();
     }
 
     /** Whether this is the time that counts for the answer. */
     boolean isFrom(Given time, Student student, Answer answer) {
-        return about(student, answer).filter(time::equals).isPresent();
+        return latest(student, answer).filter(one -> one == time).isPresent();
     }
 
     /** Whether a time has been given for any version of this exercise but a mailed one. */
     boolean hasAny(Student student, String exercise) {
         return of(student).stream().filter(one -> !one.ofMail())
-                .anyMatch(one -> !one.namesExercise() || one.exercise().equals(exercise));
+                .anyMatch(one -> one.exercise().isEmpty() || one.exercise().equals(exercise));
     }
 
     private List<Given> of(Student student) {
         return given.getOrDefault(student, List.of());
     }
 
-    /** A time that names the exercise comes before one that does not. */
-    private Optional<Given> about(Student student, Answer answer) {
+    private Optional<Given> latest(Student student, Answer answer) {
         return of(student).reversed().stream().filter(one -> one.answers().contains(answer.key()))
-                .max(Comparator.comparing(Given::namesExercise));
+                .findFirst();
     }
 
     /** @param known the answer's time without any that the instructor has given */
     HandInTime applyTo(Student student, Answer answer, HandInTime known) {
-        Optional<Given> own = about(student, answer);
-        HandInTime time = own.map(one -> timeBy(one, student, answer, known)).orElse(known);
-        if (own.filter(Given::namesExercise).isPresent()) return time;
-        for (Given later : of(student)) {
-            if (later.older().contains(answer.key())) {
-                time = time.noLaterThan(instant(later.time()));
+        HandInTime time = known;
+        boolean isOnRecord = known.isExact() && answer.stamp().source().isPlatform();
+        for (Given one : of(student)) {
+            Instant at = instant(one.time());
+            if (!one.answers().contains(answer.key())) {
+                if (one.older().contains(answer.key()) && !covers(student, answer)) {
+                    time = time.noLaterThan(at);
+                }
+            } else if (one.files().equals(files.get(student))) {
+                time = HandInTime.at(at);
+            } else if (isOnRecord) {
+                time = known.noLaterThan(at);
+            } else {
+                // A time that no one had asked for may have been typed ahead of the newer files.
+                time = HandInTime.between(one.wasAsked() ? at : time.noLaterThan(at).earliest(), at);
             }
         }
         return time;
-    }
-
-    /**
-     * A time that no one had asked for may have been typed ahead of the files that have come since.
-     * The answer may then still have any earlier time that it had before.
-     */
-    private HandInTime timeBy(Given own, Student student, Answer answer, HandInTime known) {
-        Instant at = instant(own.time());
-        if (own.files().equals(files.get(student))) return HandInTime.at(at);
-        if (known.isExact() && answer.stamp().source().isPlatform()) return known.noLaterThan(at);
-        if (own.namesExercise()) return HandInTime.at(at);
-        Instant first = own.wasAsked() ? at : known.noLaterThan(at).earliest();
-        return HandInTime.between(own.replaced().stream().map(this::instant)
-                .reduce(first, BinaryOperator.minBy(Comparator.naturalOrder())), at);
     }
 
     void save() throws IOException {

@@ -200,23 +200,43 @@ public final class HandInTimes {
         Student student = work.student();
         TreeMap<String, String> times = given.getOrDefault(student, new TreeMap<>());
         givenTimes.see(work, times.keySet());
+        var evidence = new OwnEvidence(student);
         // Single exercises come first, so that a time for all goes to the rest.
         times.descendingMap().forEach((exercise, time) -> {
             String who = new Target(student.name(), exercise).who();
-            switch (givenTimes.tie(work, exercise, time, answer -> needsTime(student, answer),
-                    answer -> history.isInOtherVersion(owner(student), answer.content()))) {
-                case Tie.Taken() -> notes.add(time + " counts only for those files of "
-                        + student.name() + " that you first gave it for. If others need a time, it "
-                        + "must differ, if only by a minute" + (exercise.isEmpty()
-                                ? ", or name their exercise: --handed-in \"" + who + "/ID=TIME\"."
-                                : "."));
-                case Tie.New(Given tied) -> {
-                    warnOfLaterTime(work, who, time);
-                    tellAbout(work, who, tied);
-                }
-                case Tie.Unchanged() -> warnOfLaterTime(work, who, time);
-            }
+            Tie tie = givenTimes.tie(work, exercise, time, evidence);
+            if (!(tie instanceof Tie.Taken)) warnOfLaterTime(work, who, time);
+            if (tie instanceof Tie.New tied) tellAbout(work, who, tied);
         });
+        // Only now is it known whether any answer is left without a time.
+        times.forEach((exercise, time) -> {
+            if (!(givenTimes.tie(work, exercise, time, evidence) instanceof Tie.Taken)) return;
+            notes.add("a time counts only for those files of " + student.name() + " that you first "
+                    + "gave it for. To count for others, it must differ, if only by a minute"
+                    + (times.size() > 1 || !exercise.isEmpty() ? "." : ", or name their exercise: "
+                            + "--handed-in \"" + student.name() + "/ID=TIME\"."));
+        });
+    }
+
+    private final class OwnEvidence implements GivenTimes.Evidence {
+
+        private final Student student;
+
+        OwnEvidence(Student student) {
+            this.student = student;
+        }
+
+        @Override public HandInTime timeOf(Answer answer) {
+            return known(student, answer).time();
+        }
+
+        @Override public boolean lacksTime(Answer answer) {
+            return !timeOf(answer).isExact() || isLateByFile(student, answer);
+        }
+
+        @Override public boolean isOlder(Answer answer) {
+            return history.isInOtherVersion(owner(student), answer.content());
+        }
     }
 
     private void warnOfLaterTime(StudentWork work, String who, String time) {
@@ -230,7 +250,8 @@ public final class HandInTimes {
     }
 
     /** The option names no file, so the instructor must see where the time has gone. */
-    private void tellAbout(StudentWork work, String who, Given time) {
+    private void tellAbout(StudentWork work, String who, Tie.New tied) {
+        Given time = tied.given();
         List<String> ids = work.answers().stream()
                 .filter(answer -> givenTimes.isFrom(time, work.student(), answer))
                 .map(Answer::exercise)
@@ -240,14 +261,10 @@ public final class HandInTimes {
         notes.add(time.time() + " is now the time of " + work.student().name() + "'s "
                 + (time.ofMail() ? "mailed " : work.has(Source.ADDED) ? "uploaded " : "")
                 + String.join(" and ", ids)
-                + (time.replaced().isEmpty() ? "" : ", instead of " + time.replaced().getLast())
-                + ". If you meant other files, add --handed-in \"" + who + "=none\" and start again"
-                + (time.namesExercise() ? "."
+                + (tied.replaced().isEmpty() ? "" : ", instead of " + tied.replaced())
+                + ". If you meant other files, first run with --handed-in \"" + who + "=none\""
+                + (!time.exercise().isEmpty() ? "."
                         : ", or name the exercise: --handed-in \"" + who + "/ID=TIME\"."));
-    }
-
-    private boolean needsTime(Student student, Answer answer) {
-        return !known(student, answer).time().isExact() || isLateByFile(student, answer);
     }
 
     /** Whether {@code --canvas-late} applies: not to someone whose time was once looked up. */

@@ -19,7 +19,8 @@ public record Target(String student, String exercise) {
         int slash = who.lastIndexOf('/');
         String last = who.substring(slash + 1).strip();
         boolean hasExercise = slash >= 0
-                && (last.matches("\\d+\\p{L}?-.*") || Catalogue.ids().contains(last));
+                && (last.matches("\\d+\\p{L}?-.*") || last.length() > 3
+                        && Catalogue.ids().stream().anyMatch(id -> id.contains(last)));
         String student = hasExercise ? who.substring(0, slash) : who;
         return new Target(Normalizer.normalize(student.strip(), Normalizer.Form.NFC),
                 hasExercise ? Catalogue.known(last) : "");
