@@ -119,9 +119,8 @@ final class GivenTimes {
             throw WrongUse.because("--handed-in: " + student.name() + " has no answer to "
                     + exercise + "; give its time once it is among the submissions");
         }
-        List<Answer> asked = !needy.isEmpty() ? needy : meant.stream().filter(one ->
-                covers(student, one) && !applyTo(student, one, evidence.timeOf(one)).isExact())
-                .toList();
+        List<Answer> asked = !needy.isEmpty() || exercise.isEmpty() ? needy : meant.stream()
+                .filter(one -> !applyTo(student, one, evidence.timeOf(one)).isExact()).toList();
         // Mailed work comes first, since it did not arrive together with the platform's.
         List<Answer> mailed = asked.stream().filter(Answer::isMailed).toList();
         List<Answer> answers = !mailed.isEmpty() ? mailed

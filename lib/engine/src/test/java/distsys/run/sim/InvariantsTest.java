@@ -8,6 +8,7 @@ import distsys.model.NodeId;
 import distsys.run.Fault;
 import distsys.run.Settings;
 import distsys.run.Supervision;
+import distsys.trace.Detail;
 import distsys.trace.Kind;
 import java.time.Duration;
 import java.util.List;
@@ -56,6 +57,6 @@ class InvariantsTest {
     }
 
     @Test void whenAFaultEndsTwice() {
-        assertNoticed("that is not in force", run -> run.faults.note(Kind.HEAL, null, "n0 / n1"));
+        assertNoticed("that is not in force", run -> run.faults.note(Kind.HEAL, null, Detail.NONE));
     }
 }
