@@ -34,7 +34,8 @@ class CastTest {
             """);
 
     private static SpaceTime of(String nodes, String events) {
-        return SpaceTime.of(Trace.parse("# distsys trace 1\n# nodes: " + nodes + "\n" + events));
+        return SpaceTime.of(Trace.parse("# distsys trace 1\n# client nodes: Ann Bob\n# nodes: "
+                + nodes + "\n" + events));
     }
 
     private static Measured wide(SpaceTime picture) throws Exception {
