@@ -7,7 +7,7 @@ export class Ledger {
   /** By name, the last cell that has declared it, and the last that has declared or changed it. */
   declarers = new Map();
   writers = new Map();
-  /** By variable, the cells that have assigned it since it was declared, each with its source at that time. */
+  /** By variable, each `cell` that has assigned it since it was declared, with its `source` at that time. */
   assigners = new Map();
   /** The cell that was started last. */
   latest = null;
@@ -20,7 +20,7 @@ export class Ledger {
     this.runs.delete(cell);
     this.latest = cell;
     for (const name of writes) this.writers.set(name, cell);
-    for (const name of assigns) this.assigners.set(name, new Map(this.assigners.get(name)).set(cell, source));
+    for (const name of assigns) this.assigners.set(name, [...this.assigners.get(name) ?? [], { cell, source }]);
     for (const name of parse(source).names) {
       this.declarers.set(name, cell);
       this.assigners.delete(name);
@@ -44,7 +44,8 @@ export class Ledger {
   forgetDeletedAssignments(target, analysis) {
     for (const [name, cells] of this.assigners) {
       const isUsed = analysis.get(target).plan.some(cell => analysis.get(cell).reads.has(name));
-      if (isUsed && [...cells].some(([cell, source]) => analysis.get(cell)?.source !== source)) this.runs.delete(this.declarers.get(name));
+      const isGone = ({ cell, source }) => analysis.get(cell)?.source !== source || !analysis.get(cell).assigns.has(name);
+      if (isUsed && cells.some(isGone)) this.runs.delete(this.declarers.get(name));
     }
   }
 

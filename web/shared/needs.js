@@ -122,8 +122,9 @@ function effectsOf(cell, scope) {
       ...snippet.sets.filter(name => scope.hasCode(name))];
     const reached = scope.reachableFrom([...snippet.uses, ...overloads]);
     for (const name of reached) if (!writes.has(name) && !cell.ownVariables?.includes(name)) reads.set(name, scope.names.get(name).writer);
-    const isStatement = !snippet.declares.length && !parse(cell.source).isGuessed;
-    for (const name of isStatement ? scope.assignedBy(snippet, reached) : []) if (reached.includes(name)) assigns.add(name);
+    if (!snippet.declares.length && !snippet.isGuessed) {
+      for (const name of [...scope.assignedBy(snippet, reached), ...snippet.assignsPartsOf]) assigns.add(name);
+    }
     const changed = snippet.declares.length ? scope.declare(snippet) : scope.execute(snippet, reached);
     // The lesson was written without the cells that a learner adds. Such a cell is needed for what it names, not for what it may do.
     const isNamed = name => [...snippet.declares, ...snippet.sets].includes(name)

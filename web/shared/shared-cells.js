@@ -4,8 +4,6 @@ import { says, text } from './cell-text.js';
 const ids = new WeakMap();
 /** By notebook and a cell's id, the steps of this tab's undo history that added or moved it. */
 const steps = new WeakMap();
-/** By cell, what it said when it was added. */
-const firstTexts = new WeakMap();
 
 /** A step is recorded right after its change: https://docs.yjs.dev/api/undo-manager */
 function watch(shared) {
@@ -15,7 +13,6 @@ function watch(shared) {
   shared.changed.connect((_, { cellsChange }) => {
     if (!cellsChange) return;
     added = cellsChange.flatMap(({ insert }) => insert ?? []);
-    for (const cell of added) firstTexts.set(cell, cell.getSource());
     queueMicrotask(() => { added = []; });
   });
   const note = ({ stackItem }) =>
@@ -32,21 +29,28 @@ function watch(shared) {
  * @jupyter/ydoc), so taking that step back would drop whatever has been typed in the copies since.
  */
 function keepingText(shared, step) {
-  const before = new Map(shared.cells.map(cell => [cell, cell.toJSON()]));
+  const before = shared.cells.map(cell =>
+    ({ cell, id: cell.id, cell_type: cell.cell_type, source: cell.getSource() }));
   step();
-  const restored = shared.cells.filter(cell => !before.has(cell));
-  if (!restored.length) return;
-  for (const [cell, { id, cell_type, source }] of before) {
-    const first = firstTexts.get(cell) ?? source;
-    if (shared.cells.includes(cell) || source === first) continue;
-    const original = restored.find(one => one.id === id && [first, source].includes(one.getSource()));
-    if (original) {
-      quietly(shared, () => showSource(original, source));
-      firstTexts.set(original, source);
-    } else {
-      const below = shared.cells.indexOf(restored.at(-1)) + 1;
-      quietly(shared, () => shared.insertCell(below, { cell_type, source }));
+  const present = new Set(shared.cells), removed = before.filter(({ cell }) => !present.has(cell));
+  const kept = new Map(before.map(({ cell, source }) => [cell, source]));
+  const changed = shared.cells.filter(cell => kept.get(cell) !== cell.getSource());
+  // A step that only takes cells away is the learner's way to delete them.
+  if (!changed.length) return;
+  const idsIn = cells => cells.map(({ id }) => id).sort().join();
+  if (idsIn(removed) === idsIn(changed)) {
+    for (const cell of changed) {
+      const [{ source }] = removed.splice(removed.findIndex(({ id }) => id === cell.id), 1);
+      quietly(shared, () => showSource(cell, source));
     }
+    return;
+  }
+  const squeezed = source => source.replace(/\s+/g, '');
+  const left = squeezed(shared.cells.map(cell => cell.getSource()).join(''));
+  const lost = removed.filter(({ source }) => !left.includes(squeezed(source)));
+  const below = shared.cells.indexOf(changed.at(-1)) + 1;
+  for (const [at, { cell_type, source }] of lost.entries()) {
+    quietly(shared, () => shared.insertCell(below + at, { cell_type, source }));
   }
 }
 

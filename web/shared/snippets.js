@@ -18,7 +18,7 @@ const CONSTANT_TYPE = /^(?:int|long|double|boolean|String|Duration|Comparator)$/
 const OF_LITERALS = /^(?:(?:Integer|FloatingPoint|Boolean|String)Literal|BinaryExpression|ArithOp)$/;
 const BEFORE_USE = ['new', 'extends', 'implements', 'permits', 'throws', 'return', 'instanceof'];
 const AFTER_DECLARED_NAME = ['=', ',', ';', '(', '['];
-const NOTHING = { declares: [], sets: [], uses: [], assigns: [], suspects: [], type: '', chain: [] };
+const NOTHING = { declares: [], sets: [], uses: [], assigns: [], assignsPartsOf: [], suspects: [], type: '', chain: [] };
 const TYPE = '(type)';
 const parsed = new Map();
 
@@ -89,6 +89,12 @@ function assignedByOperator(node, free) {
   const names = descendants(target).filter(one => free.has(one)).map(one => one.text);
   // Valid code has no other target than a name, unless the grammar has grouped it wrongly.
   return target.type === 'Identifier' ? names : [...names, ELEMENTS];
+}
+
+/** The name with which the target of `a[0] = …` or `a.b = …` begins. */
+function ownerOfTarget(node, free) {
+  const target = targetOf(node), first = target && descendants(target).find(one => one.text);
+  return free.has(first) ? [first.text] : [];
 }
 
 const assignedByName = ({ text }) => text === 'Array' ? [ELEMENTS] : [];  // java.lang.reflect.Array
@@ -179,7 +185,8 @@ function described(tree) {
     ...nodes.flatMap(node => assignedByOperator(node, free)),
     ...nodes.flatMap(assignedByCall), ...nodes.flatMap(assignedByName),
   ]);
-  const snippet = { ...NOTHING, uses: [...uses], assigns: [...assigns], suspects: suspectsIn(nodes, free) };
+  const assignsPartsOf = nodes.flatMap(node => ownerOfTarget(node, free));
+  const snippet = { ...NOTHING, uses: [...uses], assigns: [...assigns], assignsPartsOf, suspects: suspectsIn(nodes, free) };
   if (tree.type === 'Program') return snippet;
   if (tree.type === 'FieldDeclaration') return { ...snippet, ...variables(tree) };
   const isType = TYPE_DECLARATION.test(tree.type);
@@ -207,7 +214,8 @@ function guessed(tokens) {
   const actsOutside = isMagic || tokens.some(token => OUTSIDE_METHOD.test(token))
     || members.some(name => name === SAVE || OUTSIDE_TYPE.test(name));
   const suspects = uses.filter(name => OUTSIDE_TYPE.test(name));
-  const effects = { ...NOTHING, uses, suspects, assigns: [...uses, ELEMENTS, PARTS, ...actsOutside ? [OUTSIDE] : []] };
+  const assigns = [...uses, ELEMENTS, PARTS, ...actsOutside ? [OUTSIDE] : []];
+  const effects = { ...NOTHING, uses, suspects, assigns, isGuessed: true };
   const isBalanced = tokens.reduce((sum, token) => sum + nesting(token), 0) === 0;
   const declarations = [];
   let depth = 0;

@@ -1,6 +1,6 @@
 // Unsaved edits fit a notebook that has changed meanwhile, and a cell divides into two. No browser.
 import { expect, test } from '@playwright/test';
-import { analyze, divided, edits } from '../planner.mjs';
+import { Ledger, analyze, divided, edits } from '../planner.mjs';
 import { picker } from '../seeded.mjs';
 import { isFull } from '../settings.mjs';
 
@@ -78,4 +78,26 @@ test('a declaration needs an earlier one of its name only if that is an overload
   expect(needsFirst('void f(int a) {}', 'void f(String a) {}', 'f(1)')).toBe(true);
   expect(needsFirst('void f(int a) {}', 'void f(int a[]) {}', 'f(1)')).toBe(true);
   expect(needsFirst('int f = 1;', 'void f() {}', 'f')).toBe(true);
+});
+
+test('a variable is declared again once an assignment to it is gone', () => {
+  /** Runs the `sources` after the declaration, and then each of the `later` in their place. */
+  function isRedeclared(sources, later) {
+    const [declarer, user] = ['int n = 1; int[] a = {1};', 'n + a[0]'].map((source) => ({ source }));
+    const own = sources.map((source) => ({ source })), ledger = new Ledger();
+    const analyzed = () => analyze([...own.slice(2), declarer, ...own.slice(0, 2), user]);
+    for (const cell of [declarer, ...own]) ledger.begin(cell, analyzed())();
+    for (const [at, source] of later.entries()) {
+      ledger.begin(Object.assign(own[at], { source }), analyzed())();
+    }
+    ledger.forgetDeletedAssignments(user, analyzed());
+    return ledger.missing(user, analyzed()).includes(declarer);
+  }
+  expect(isRedeclared(['n = 3;'], ['n = 3;'])).toBe(false);
+  expect(isRedeclared(['int[] b = {0}; b[n] = 1;', 'n + 1'], ['', ''])).toBe(false);
+  expect(isRedeclared(['n = 3;'], ['n++;'])).toBe(true);
+  expect(isRedeclared(['a[0] = 4;'], [''])).toBe(true);
+  expect(isRedeclared(['n = 4;\nfoo('], [''])).toBe(true);
+  expect(isRedeclared(['', '', 'n = 4;'], ['', '', '']), 'above the declaration').toBe(true);
+  expect(isRedeclared(['void f() { n = 4; }', 'f();'], ['void f() {}', 'f();'])).toBe(true);
 });

@@ -299,11 +299,29 @@ test('undoing a move or a merge keeps what has been typed since', async ({ page,
   await page.keyboard.press('Shift+Z');
   await expect(sources).toHaveText(['// 2', '// 1!']);
 
+  await test.step('even over two steps', async () => {
+    await notebookCell(page, 1).focus();
+    for (const way of ['Down', 'Up']) await page.keyboard.press(`Control+Shift+Arrow${way}`);
+    await typeAndUndo(notebookCell(page, 1), '+');
+    await page.keyboard.press('z');
+    await expect(sources).toHaveText(['// 2+', '// 1!']);
+  });
+
   await notebookCell(page, 1).focus();
   await page.keyboard.press('Shift+M');
   await expect(sources).toHaveCount(1);
   await typeAndUndo(notebookCell(page, 1), '?');
-  await expect(sources).toHaveText(['// 2', '// 1!', /^\/\/ 2.*1!\?$/]);
+  await expect(sources).toHaveText(['// 2+', '// 1!', /^\/\/ 2.*1!\?$/]);
+
+  await test.step('and in the upper half of a split', async () => {
+    await notebookCell(page, 3).locator('.cm-content').press('ControlOrMeta+End');
+    await page.keyboard.press('Home');
+    await page.keyboard.press('Control+Shift+Minus');
+    await expect(sources).toHaveCount(4);
+    await typeAndUndo(notebookCell(page, 3), ' upper');
+    await expect(sources.nth(2)).toHaveText(/^\/\/ 2.*1!\?$/);
+    await expect(sources.last()).toContainText('upper');
+  });
 });
 
 test('undo spares a restored cell in which another tab has typed', async ({ page, lab }) => {
