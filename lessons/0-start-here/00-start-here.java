@@ -436,7 +436,7 @@ predict("Which caller times out?", "", "nobody", "Ann", "Bob", "Cem")
 var cut = cluster(4, Caller::new).names("office", "Ann", "Bob", "Cem")
         .latency(constant(ms(10)))
         .partition(ms(55), ms(65), 0).run();       // from, until, who is cut off
-cut.spaceTime().title("Three calls and a partition")
+cut.spaceTime().icon("Ann Bob Cem", "person").title("Three calls and a partition")
 
 // %% jupyter={"source_hidden": true}
 // The answer: which caller timed out
