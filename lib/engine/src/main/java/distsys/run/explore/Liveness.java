@@ -3,6 +3,7 @@ package distsys.run.explore;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.model.Steps;
+import distsys.run.StrongComponents;
 import distsys.run.explore.Finding.Verdict;
 import distsys.run.explore.StateSpace.Edge;
 import distsys.run.explore.handlers.Cause;
@@ -222,9 +223,11 @@ final class Liveness<N extends Node<?>> {
     /** The strongly connected parts of {@code bad} in which a fair run can stay for ever, each sorted. */
     private List<int[]> fairComponents(BitSet bad, BitSet unknown) {
         var fair = new ArrayList<int[]>();
-        for (int[] c : new Components(space.offsets(), space.targets(), bad).all()) {
-            Arrays.sort(c);
-            if (Arrays.stream(c).noneMatch(unknown::get) && isFair(c)) fair.add(c);
+        int[] offsets = space.offsets(), targets = space.targets();
+        var components = StrongComponents.find(offsets.length - 1, s -> bad.get(s) ? offsets[s + 1] - offsets[s] : 0,
+                (s, nth) -> bad.get(targets[offsets[s] + nth]) ? targets[offsets[s] + nth] : -1);
+        for (int[] c : components.members()) {
+            if (bad.get(c[0]) && Arrays.stream(c).noneMatch(unknown::get) && isFair(c)) fair.add(c);
         }
         return fair;
     }

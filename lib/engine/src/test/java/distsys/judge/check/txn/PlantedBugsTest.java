@@ -32,6 +32,7 @@ class PlantedBugsTest {
 
     private static final String PACKAGE = "distsys.judge.check.txn";
     private static final Path SOURCES = Path.of("src/main/java").resolve(PACKAGE.replace('.', '/'));
+    private static final String TARJAN = "../../../run/StrongComponents";
     private static final long HISTORIES = 20_000;
     /** Shared, because a new one opens and indexes every jar on the class path again. */
     private static final JavaFileManager FILES = ToolProvider.getSystemJavaCompiler().getStandardFileManager(null, null, null);
@@ -61,8 +62,8 @@ class PlantedBugsTest {
             new Bug("a client's own order is forgotten", "Dependencies", "edges.add(before, t, Graph.PROCESS", "edges.add(t, t, Graph.PROCESS"),
             new Bug("a client's own order goes the other way", "Dependencies", "edges.add(before, t, Graph.PROCESS", "edges.add(t, before, Graph.PROCESS"),
             new Bug("after an outdated read no other may ever follow", "Walk", "{0, 0, NO, p, 1}", "{1, 1, NO, p, 1}"),
-            new Bug("components end too early", "Components", "if (--depth >= 0) low[path[depth]] = Math.min(low[path[depth]], low[at]);", "--depth;", 520),
-            new Bug("an edge to a finished component counts", "Components", "} else if (component[to] < 0) {", "} else {"),
+            new Bug("components end too early", TARJAN, "if (--depth >= 0) low[path[depth]] = Math.min(low[path[depth]], low[at]);", "--depth;", 520),
+            new Bug("an edge to a finished component counts", TARJAN, "else if (component[to] < 0)", "else"),
             new Bug("real time is passed on from the earliest call", "RealTime", "if (latest[to] < 0 || called(late) > called(latest[to]))", "if (latest[to] < 0 || called(late) < called(latest[to]))", 559),
             new Bug("real time goes no further than to a neighbour", "RealTime", "for (int i = places.length - 1; i >= 0; i--)", "for (int i = 0; i < places.length; i++)", 559),
             new Bug("a transaction that may have committed had an end", "RealTime", "return one.isOk() ? one.returned() : Operation.NEVER;", "return one.isOk() ? one.returned() : one.called();", 274),
@@ -114,7 +115,7 @@ class PlantedBugsTest {
         }
 
         @Override protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-            if (!name.startsWith(PACKAGE + ".")) return super.loadClass(name, resolve);
+            if (!name.startsWith(PACKAGE + ".") && !wrong.containsKey(name)) return super.loadClass(name, resolve);
             Class<?> loaded = findLoadedClass(name);
             if (loaded != null) return loaded;
             try (var in = getParent().getResourceAsStream(name.replace('.', '/') + ".class")) {
