@@ -1,5 +1,6 @@
 package distsys.slips;
 
+import distsys.run.EditDistance;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -17,22 +18,11 @@ final class Spelling {
         return near.stream().filter(other -> distance(name, other) == least).limit(2).toList();
     }
 
-    /** The edit distance, where swapping two neighbors counts as one edit. */
     private static int distance(String one, String other) {
-        char[] a = letters(one), b = letters(other);
-        int[][] edits = new int[a.length + 1][b.length + 1];
-        for (int i = 0; i <= a.length; i++) {
-            for (int j = 0; j <= b.length; j++) {
-                edits[i][j] = i == 0 || j == 0 ? i + j
-                        : Math.min(Math.min(edits[i - 1][j], edits[i][j - 1]) + 1, edits[i - 1][j - 1] + (a[i - 1] == b[j - 1] ? 0 : 1));
-                boolean isSwap = i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1];
-                if (isSwap) edits[i][j] = Math.min(edits[i][j], edits[i - 2][j - 2] + 1);
-            }
-        }
-        return edits[a.length][b.length];
+        return EditDistance.withSwaps(letters(one), letters(other));
     }
 
-    private static char[] letters(String name) {
-        return name.replace("_", "").toLowerCase(Locale.ROOT).toCharArray();
+    private static String letters(String name) {
+        return name.replace("_", "").toLowerCase(Locale.ROOT);
     }
 }

@@ -1,6 +1,7 @@
 package distsys.judge.grade;
 
 import distsys.platform.Platform;
+import distsys.run.EditDistance;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -51,7 +52,7 @@ public final class Exercises {
 
     /** The one that takes the fewest corrections to get from what was typed. */
     public static String nearest(String typed, List<String> known) {
-        return known.stream().min(Comparator.comparingInt(each -> distance(each, String.valueOf(typed)))).orElse("none");
+        return known.stream().min(Comparator.comparingInt(each -> EditDistance.of(each, String.valueOf(typed)))).orElse("none");
     }
 
     /** What the build of the assignments asks: a line for each exercise, its id and its points. */
@@ -88,21 +89,5 @@ public final class Exercises {
     /** The most that can be had. */
     public static int points(Exercise exercise) {
         return Grader.methods(exercise).stream().mapToInt(m -> m.getAnnotation(Property.class).points()).sum();
-    }
-
-    /** Levenshtein's: the fewest letters to add, drop or change. */
-    private static int distance(String a, String b) {
-        int[] row = new int[b.length() + 1];
-        for (int j = 0; j <= b.length(); j++) row[j] = j;
-        for (int i = 1; i <= a.length(); i++) {
-            int diagonal = row[0];
-            row[0] = i;
-            for (int j = 1; j <= b.length(); j++) {
-                int change = diagonal + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
-                diagonal = row[j];
-                row[j] = Math.min(change, 1 + Math.min(row[j], row[j - 1]));
-            }
-        }
-        return row[b.length()];
     }
 }

@@ -1,5 +1,6 @@
 package distsys.see.text;
 
+import distsys.run.EditDistance;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Locale;
@@ -22,15 +23,6 @@ public final class Spelling {
     private static int distance(String one, String other) {
         String a = one.toLowerCase(Locale.ROOT), b = other.toLowerCase(Locale.ROOT);
         if (Math.abs(a.length() - b.length()) > 2 || a.length() > LONGEST) return Integer.MAX_VALUE;
-        var edits = new int[a.length() + 1][b.length() + 1];
-        for (int i = 0; i <= a.length(); i++) {
-            for (int j = 0; j <= b.length(); j++) {
-                edits[i][j] = i == 0 || j == 0 ? i + j : Math.min(Math.min(edits[i - 1][j], edits[i][j - 1]) + 1,
-                        edits[i - 1][j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1));
-                boolean isSwap = i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1);
-                if (isSwap) edits[i][j] = Math.min(edits[i][j], edits[i - 2][j - 2] + 1);
-            }
-        }
-        return edits[a.length()][b.length()];
+        return EditDistance.withSwaps(a, b);
     }
 }
