@@ -70,7 +70,7 @@ final class ProjectSources {
         if (Files.getLastModifiedTime(source).compareTo(Files.getLastModifiedTime(compiled)) > 0) {
             return refuse(source, nest, "it is newer than its class; clean and rebuild the project");
         }
-        String text = SourceText.decode(Files.readAllBytes(source), nest);
+        String text = SourceText.decode(Files.readAllBytes(source));
         if (!nest.stream().allMatch(type -> SourceText.fits(text, type))) {
             return refuse(source, nest, "it does not match its class; clean and rebuild the project");
         }

@@ -1,26 +1,20 @@
 package distsys.run.project;
 
+import distsys.trace.file.Unicode;
+import java.io.ByteArrayInputStream;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeModel;
 import java.lang.classfile.MethodModel;
-import java.lang.classfile.constantpool.PoolEntry;
-import java.lang.classfile.constantpool.Utf8Entry;
 import java.lang.classfile.instruction.LineNumber;
 import java.lang.classfile.instruction.LocalVariable;
 import java.lang.reflect.AccessFlag;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Decodes a source file, and checks it against a class file. */
 final class SourceText {
@@ -30,43 +24,14 @@ final class SourceText {
     private static final Pattern PLAIN_NAME = Pattern.compile("\\w+");
     /** What records, enums and instance methods have without declaring it. */
     private static final Set<String> IMPLICIT = Set.of("toString", "hashCode", "equals", "values", "valueOf", "this");
-    private static final List<String> LEGACY_ENCODINGS =
-            List.of("windows-1252", "windows-1250", "windows-1251", "GB18030", "windows-31j", "EUC-KR", "Big5", "ISO-8859-15");
 
     private SourceText() {}
 
-    /** The text, with {@code \n} for every line break. The classes' names and strings decide between encodings other than Unicode. */
-    static String decode(byte[] file, List<ClassModel> classes) {
-        String text = strictly(file, unicode(file)).orElseGet(() -> legacy(file, classes));
+    /** The text, with {@code \n} for every line break. Bytes that are neither UTF-8 nor UTF-16 become replacement characters. */
+    static String decode(byte[] file) {
+        var start = new ByteArrayInputStream(file);
+        String text = new String(file, Unicode.charset(start.read(), start.read()));
         return text.replaceFirst("^\uFEFF", "").replace("\r\n", "\n").replace('\r', '\n');
-    }
-
-    /** A source file begins with a byte order mark or an ASCII character. */
-    private static Charset unicode(byte[] file) {
-        if (file.length < 2) return StandardCharsets.UTF_8;
-        if (file[0] == 0 || file[0] == (byte) 0xFE) return StandardCharsets.UTF_16BE;
-        return file[1] == 0 || file[0] == (byte) 0xFF ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_8;
-    }
-
-    private static String legacy(byte[] file, List<ClassModel> classes) {
-        var expected = new HashSet<Integer>();
-        for (ClassModel type : classes) {
-            for (PoolEntry entry : type.constantPool()) {
-                if (entry instanceof Utf8Entry text) text.stringValue().codePoints().filter(c -> c > Byte.MAX_VALUE).forEach(expected::add);
-            }
-        }
-        List<String> readings = Stream.concat(Stream.of(System.getProperty("native.encoding")), LEGACY_ENCODINGS.stream())
-                .filter(Charset::isSupported).flatMap(name -> strictly(file, Charset.forName(name)).stream()).toList();
-        return readings.stream().filter(text -> expected.stream().allMatch(c -> text.indexOf(c) >= 0)).findFirst()
-                .orElseGet(readings::getFirst);                                 // ISO 8859 accepts any bytes
-    }
-
-    private static Optional<String> strictly(byte[] file, Charset charset) {
-        try {
-            return Optional.of(charset.newDecoder().decode(ByteBuffer.wrap(file)).toString());
-        } catch (CharacterCodingException _) {
-            return Optional.empty();
-        }
     }
 
     /**

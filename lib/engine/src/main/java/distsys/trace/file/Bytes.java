@@ -8,7 +8,6 @@ import java.io.Reader;
 import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CodingErrorAction;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.GZIPInputStream;
@@ -37,7 +36,7 @@ final class Bytes {
                 throw new HistoryFault(file.toString(), 0, "the file is packed by " + packer
                         + "; unpack it first (of packed files only gzip is read)");
             }
-            return new InputStreamReader(in, decoder(charset(first)));
+            return new InputStreamReader(in, decoder(Unicode.charset(first[0], first[1])));
         } catch (IOException | RuntimeException e) {
             in.close();
             throw e;
@@ -58,12 +57,6 @@ final class Bytes {
         if (first[0] == 'B' && first[1] == 'Z' && first[2] == 'h') return "bzip2";
         if (first[0] == 0xfd && first[1] == '7' && first[2] == 'z') return "xz";
         return first[0] == 0x28 && first[1] == 0xb5 && first[2] == 0x2f && first[3] == 0xfd ? "zstd" : "";
-    }
-
-    /** By the byte-order mark; without one by where the zeros are, for a history begins with two characters of ASCII. */
-    private static Charset charset(int[] first) {
-        if (first[0] == 0xff && first[1] == 0xfe || first[0] > 0 && first[1] == 0) return StandardCharsets.UTF_16LE;
-        return first[0] == 0xfe && first[1] == 0xff || first[0] == 0 && first[1] > 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_8;
     }
 
     private static CharsetDecoder decoder(Charset charset) {

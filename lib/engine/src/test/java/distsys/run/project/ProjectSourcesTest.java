@@ -90,10 +90,17 @@ class ProjectSourcesTest {
         assertEquals(Optional.of(TEXT), shown(jar));
     }
 
-    @ParameterizedTest @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "x-UTF-16LE-BOM", "windows-1251", "GBK", "Shift_JIS"})
+    @ParameterizedTest @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "x-UTF-16LE-BOM"})
     void isDecoded(String encoding) throws IOException {
         write("src/main/java", TEXT.replace("\n", "\r\n"), Charset.forName(encoding));
         assertEquals(Optional.of(TEXT), shown(mavenClasses()));
+    }
+
+    @ParameterizedTest @ValueSource(strings = {"windows-1251", "GBK", "Shift_JIS"})
+    void keepsItsCodeInAnotherEncoding(String encoding) throws IOException {
+        write("src/main/java", TEXT, Charset.forName(encoding));
+        assertEquals(Optional.of(TEXT.replace("да", "?")),
+                shown(mavenClasses()).map(text -> text.replaceAll("\"[^ ]+", "\"?")));
     }
 
     @Test void isRefusedIfItIsNewer() throws IOException {
