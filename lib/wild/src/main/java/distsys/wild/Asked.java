@@ -1,5 +1,6 @@
 package distsys.wild;
 
+import distsys.run.ProcessTree;
 import java.io.IOException;
 import java.io.Writer;
 import java.time.Duration;
@@ -30,14 +31,10 @@ final class Asked {
     }
 
     private void read() {
-        try (var lines = process.inputReader()) {
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                if (line.matches("\\d+\t.*")) answers.add(line);
-                else if (!line.isBlank()) complaint = line.strip();
-            }
-        } catch (IOException ended) {
-            // What it had said till then was read.
-        }
+        ProcessTree.readLines(process.inputReader(), line -> {
+            if (line.matches("\\d+\t.*")) answers.add(line);
+            else if (!line.isBlank()) complaint = line.strip();
+        });
         answers.add(ENDED);
     }
 

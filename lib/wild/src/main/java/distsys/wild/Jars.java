@@ -1,5 +1,6 @@
 package distsys.wild;
 
+import distsys.run.ProcessTree;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,7 +58,7 @@ final class Jars {
 
     /** The same for a class of ours, which reads its standard input and ends with it by itself. */
     List<String> command(List<String> logs, String main, List<String> arguments) {
-        var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:+UseSerialGC",
+        var command = new ArrayList<>(List.of(ProcessTree.JAVA.toString(), "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1", "-Xmx128m", "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow",
                 LOG + "logFile=System.out", LOG + "showThreadName=false", LOG + "showShortLogName=true", LOG + "defaultLogLevel=error"));
         for (String log : logs) command.add(LOG + "log." + log);

@@ -1,6 +1,6 @@
 package distsys.wild;
 
-import java.io.BufferedReader;
+import distsys.run.ProcessTree;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -23,14 +23,10 @@ final class Member {
     }
 
     private void read(Consumer<String> lines) {
-        try (BufferedReader log = process.inputReader()) {
-            for (String line = log.readLine(); line != null; line = log.readLine()) {
-                if (!line.isBlank()) last = line.strip();
-                lines.accept(line);
-            }
-        } catch (IOException killed) {
-            // What it had printed till then was read.
-        }
+        ProcessTree.readLines(process.inputReader(), line -> {
+            if (!line.isBlank()) last = line.strip();
+            lines.accept(line);
+        });
     }
 
     boolean isAlive() {
@@ -49,15 +45,13 @@ final class Member {
 
     /** Stops it where it stands, or lets it go on. */
     void pause(boolean now) throws IOException, InterruptedException {
-        // The shell's own kill: a small image may lack the program.
-        new ProcessBuilder("sh", "-c", "kill -" + (now ? "STOP " : "CONT ") + process.pid()).start().waitFor();
+        ProcessTree.signal(process, now ? "STOP" : "CONT");
         paused = now;
     }
 
-    /** Ends it at once, paused or not, and waits until it is gone. */
+    /** Ends it and its descendants at once, paused or not, and waits until it is gone. */
     void kill() throws IOException {
-        process.destroyForcibly();
-        process.onExit().join();
+        ProcessTree.killAndWait(process);
         leftovers.forget(process.toHandle());
     }
 }

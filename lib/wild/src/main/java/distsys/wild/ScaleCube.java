@@ -1,5 +1,6 @@
 package distsys.wild;
 
+import distsys.run.ProcessTree;
 import java.io.File;
 import java.io.IOException;
 import java.io.Writer;
@@ -56,7 +57,7 @@ public final class ScaleCube extends Product {
 
     @Override List<String> command(int member) {
         String log = "-Dorg.slf4j.simpleLogger.";
-        var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:+UseSerialGC",
+        var command = new ArrayList<>(List.of(ProcessTree.JAVA.toString(), "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1", "-Xmx128m", "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow",
                 "-Dreactor.netty.native=false", log + "logFile=System.out", log + "defaultLogLevel=error", log + "showThreadName=false",
                 log + "log.io.scalecube.cluster.membership=debug",

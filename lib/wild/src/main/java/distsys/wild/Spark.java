@@ -211,13 +211,11 @@ public final class Spark {
     public void stop() {
         if (!ports.isEmpty()) SparkSweep.leave(address(ports));
         for (Member member : members) {
-            List<ProcessHandle> executors = member.process.children().toList();
             try {
                 member.kill();
             } catch (IOException kept) {
                 // Its note stays on disk; the next start finds that the process is gone.
             }
-            executors.forEach(ProcessHandle::destroyForcibly);
         }
         members.clear();
         if (home != null) home.close();

@@ -1,8 +1,8 @@
 package distsys.wild;
 
+import distsys.run.ProcessTree;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
-import java.io.BufferedReader;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -49,14 +49,10 @@ final class SparkJobs {
     }
 
     private void read(Consumer<String> log) {
-        try (BufferedReader lines = driver.errorReader()) {
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                if (!line.isBlank() && !STACK.matcher(line).lookingAt()) last = line.strip();
-                log.accept(line);
-            }
-        } catch (IOException killed) {
-            // What it had printed till then was read.
-        }
+        ProcessTree.readLines(driver.errorReader(), line -> {
+            if (!line.isBlank() && !STACK.matcher(line).lookingAt()) last = line.strip();
+            log.accept(line);
+        });
     }
 
     boolean isAlive() {
@@ -103,8 +99,7 @@ final class SparkJobs {
 
     /** Ends it at once; its executors end when they notice. */
     void stop() {
-        driver.destroyForcibly();
-        driver.onExit().join();
+        ProcessTree.killAndWait(driver);
         try {
             leftovers.forget(driver.toHandle());
         } catch (IOException kept) {

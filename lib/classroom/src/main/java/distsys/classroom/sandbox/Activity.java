@@ -1,5 +1,6 @@
 package distsys.classroom.sandbox;
 
+import distsys.run.ProcessTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +18,8 @@ final class Activity {
     private Activity() {}
 
     static Duration processorTime(Process process) {
-        return family(process).map(each -> each.info().totalCpuDuration().orElse(Duration.ZERO))
+        return ProcessTree.family(process).stream()
+                .map(each -> each.info().totalCpuDuration().orElse(Duration.ZERO))
                 .reduce(Duration.ZERO, Duration::plus);
     }
 
@@ -26,7 +28,7 @@ final class Activity {
      * a blocked one. It is always false on a system without {@code /proc}.
      */
     static boolean wantsToRun(Process process) {
-        return family(process).anyMatch(each -> {
+        return ProcessTree.family(process).stream().anyMatch(each -> {
             try (Stream<Path> threads = Files.list(Path.of("/proc/" + each.pid() + "/task"))) {
                 return threads.anyMatch(Activity::isAwake);
             } catch (IOException | UncheckedIOException ended) {
@@ -43,9 +45,5 @@ final class Activity {
         } catch (IOException | IndexOutOfBoundsException ended) {
             return false;
         }
-    }
-
-    private static Stream<ProcessHandle> family(Process process) {
-        return Stream.concat(Stream.of(process.toHandle()), process.descendants());
     }
 }

@@ -1,5 +1,6 @@
 package distsys.classroom.sandbox;
 
+import distsys.run.ProcessTree;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -47,7 +48,6 @@ final class Apart implements AutoCloseable {
     }
 
     private static final Duration LOOK = Duration.ofSeconds(1), NEXT_TO_NOTHING = Duration.ofMillis(20);
-    private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
 
     /**
      * 128 plus SIGHUP, SIGINT, SIGKILL and SIGTERM: a closed terminal, Ctrl-C, a machine that is out of memory, a scheduler. Some versions
@@ -166,7 +166,7 @@ final class Apart implements AutoCloseable {
     }
 
     private static List<String> java() throws IOException {
-        return List.of(JAVA.toString(), "-Xmx256m", "-Xss2m", "-XX:+UseSerialGC", "-XX:MaxMetaspaceSize=256m",
+        return List.of(ProcessTree.JAVA.toString(), "-Xmx256m", "-Xss2m", "-XX:+UseSerialGC", "-XX:MaxMetaspaceSize=256m",
                 "--illegal-native-access=deny",
                 "-XX:ActiveProcessorCount=1", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-Xshare:auto", "-Djava.awt.headless=true",
                 "-Duser.language=en", "-Duser.timezone=UTC", "-Dfile.encoding=UTF-8", "-ea:distsys...", "-ea:REPL...",
@@ -180,7 +180,7 @@ final class Apart implements AutoCloseable {
     }
 
     private static synchronized Walls walls() throws IOException {
-        if (walls == null) walls = Walls.around(JAVA, agent());
+        if (walls == null) walls = Walls.around(ProcessTree.JAVA, agent());
         return walls;
     }
 
@@ -240,12 +240,6 @@ final class Apart implements AutoCloseable {
 
     @Override public void close() {
         watchdog.interrupt();
-        process.descendants().forEach(ProcessHandle::destroyForcibly);
-        process.destroyForcibly();
-        try {
-            process.waitFor();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        ProcessTree.killAndWait(process);
     }
 }

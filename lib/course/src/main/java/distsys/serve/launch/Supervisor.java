@@ -3,15 +3,14 @@ package distsys.serve.launch;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import distsys.model.Steps;
+import distsys.run.ProcessTree;
 import distsys.serve.code.Program;
 import distsys.serve.files.Config;
 import distsys.serve.files.Secrets;
 import distsys.serve.files.ServiceFolder;
 import distsys.serve.server.ServerMain;
-import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -143,7 +142,7 @@ public final class Supervisor implements Closeable {
     }
 
     private Child spawn(int index) throws IOException {
-        var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        var command = new ArrayList<>(List.of(ProcessTree.JAVA.toString()));
         command.addAll(JVM_OPTIONS);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), ServerMain.class.getName(),
                 folder.path().toString(), String.valueOf(index)));
@@ -154,12 +153,8 @@ public final class Supervisor implements Closeable {
     }
 
     private void watch(int index, Child child) {
-        try (BufferedReader lines = child.process.inputReader(UTF_8)) {
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) hear(index, child, line);
-        } catch (IOException closed) {
-            // Killing a process closes its streams.
-        }
-        int status = child.process.onExit().join().exitValue();
+        ProcessTree.readLines(child.process.inputReader(UTF_8), line -> hear(index, child, line));
+        int status = ProcessTree.awaitExit(child.process);
         synchronized (this) {
             child.hasEnded = true;
             if (leader == index) leader = -1;
@@ -240,7 +235,7 @@ public final class Supervisor implements Closeable {
         isClosed = true;
         children.values().forEach(child -> child.process.destroyForcibly());
         for (Child child : children.values()) {
-            child.process.onExit().join();
+            ProcessTree.awaitExit(child.process);
             child.hasEnded = true;
         }
         leader = -1;

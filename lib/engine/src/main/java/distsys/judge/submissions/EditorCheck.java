@@ -6,6 +6,7 @@ import distsys.judge.grade.Exercises;
 import distsys.judge.grade.Finding;
 import distsys.judge.grade.Grader;
 import distsys.judge.grade.Told;
+import distsys.run.ProcessTree;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.URISyntaxException;
@@ -96,7 +97,7 @@ public final class EditorCheck {
     }
 
     private static List<String> command(Path project, String exercise, Path told) {
-        var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        var command = new ArrayList<>(List.of(ProcessTree.JAVA.toString()));
         command.addAll(FLAGS);
         command.add("-javaagent:" + place(EditorCheck.class));
         Path answers = project.getParent();

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import distsys.model.Disk;
 import distsys.model.NodeId;
 import distsys.run.ClassFiles;
+import distsys.run.ProcessTree;
 import distsys.trace.Canon;
 import distsys.trace.Kind;
 import distsys.trace.LogLine;
@@ -105,12 +106,11 @@ final class ProcessLife extends Life {
 
     /** Ends the process, and waits until nothing of it is left. */
     private static void end(Process process, Thread output) {
-        process.destroyForcibly();
+        ProcessTree.killAndWait(process);
         boolean interrupted = Thread.interrupted();
-        while (process.isAlive() || output != null && output.isAlive()) {
+        while (output != null && output.isAlive()) {
             try {
-                process.waitFor();
-                if (output != null) output.join();
+                output.join();
             } catch (InterruptedException later) {
                 interrupted = true;
             }

@@ -1,6 +1,7 @@
 package distsys.run.maelstrom;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import distsys.run.ProcessTree;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -208,20 +209,18 @@ final class Child {
 
     /** Stops it where it stands, and its family; see {@link #resume}. */
     void pause() {
-        signal("-STOP");
+        signal("STOP");
     }
 
     void resume() {
-        signal("-CONT");
+        signal("CONT");
     }
 
     private void signal(String signal) {
-        var command = new ArrayList<>(List.of("kill", signal, Long.toString(process.pid())));
-        process.descendants().forEach(relative -> command.add(Long.toString(relative.pid())));
         try {
-            new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor(1, TimeUnit.SECONDS);
+            ProcessTree.signal(process, signal);
         } catch (IOException unavailable) {
-            ear.accept(new Stuck(this, "cannot be paused: this system has no kill " + signal));
+            ear.accept(new Stuck(this, "cannot be paused: this system has no kill -" + signal));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -2,6 +2,7 @@ package distsys.run.maelstrom;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import distsys.run.ProcessTree;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -79,11 +80,6 @@ final class ProcessGroup {
         return leader;
     }
 
-    /** The leader and its descendants; empty once it has exited. Walks over all of the system's processes. */
-    List<ProcessHandle> family() {
-        return leader.isAlive() ? Stream.concat(Stream.of(leader.toHandle()), leader.descendants()).toList() : List.of();
-    }
-
     /** Sends a signal such as {@code INT} to the group, without waiting for its effect. Does nothing if there is no group. */
     synchronized void signal(String name) {
         if (guard == null) return;
@@ -97,29 +93,13 @@ final class ProcessGroup {
 
     /** Kills the group, and the descendants that have left it. Any thread may call this, and more than once. */
     synchronized void kill() {
-        family().forEach(ProcessHandle::destroyForcibly);
+        ProcessTree.family(leader).forEach(ProcessHandle::destroyForcibly);
         if (guard == null) return;
         try {
             guard.getOutputStream().close();
         } catch (IOException killed) {
             // The pipe is closed all the same.
         }
-        awaitExit(guard);
-    }
-
-    /** Waits for the leader, and returns its exit code. */
-    int awaitExit() {
-        return awaitExit(leader);
-    }
-
-    /** Outlasts interrupts. So would {@code onExit().join()}, but that needs the common pool, which a sweep may have filled. */
-    private static int awaitExit(Process process) {
-        try {
-            return process.waitFor();
-        } catch (InterruptedException e) {
-            int code = awaitExit(process);
-            Thread.currentThread().interrupt();
-            return code;
-        }
+        ProcessTree.awaitExit(guard);
     }
 }

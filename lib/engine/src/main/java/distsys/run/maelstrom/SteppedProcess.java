@@ -2,6 +2,7 @@ package distsys.run.maelstrom;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import distsys.run.ProcessTree;
 import distsys.run.program.Language;
 import distsys.run.program.Launch;
 import distsys.trace.Times;
@@ -121,7 +122,7 @@ final class SteppedProcess {
             if (messages.getLast().json() == null) return failed(messages.getLast().wrong());
         }
         stdoutClosed = true;
-        int code = group.awaitExit();
+        int code = ProcessTree.awaitExit(process);
         List<String> last = newLog();
         return last == null ? failed(LOG_FLOOD) : new Step(List.of(), last, 0, KnownErrors.exit(code, last), false);
     }
@@ -206,7 +207,8 @@ final class SteppedProcess {
             keepStopping();
             return;
         }
-        long cpu = group.family().stream().mapToLong(each -> each.info().totalCpuDuration().orElse(Duration.ZERO).toMillis()).sum();
+        long cpu = ProcessTree.family(process).stream()
+                .mapToLong(each -> each.info().totalCpuDuration().orElse(Duration.ZERO).toMillis()).sum();
         if (samples == 1) {
             cpuAtStart = cpu;
             cpuAtLastCheck = cpu;
@@ -240,7 +242,7 @@ final class SteppedProcess {
     /** Kills it and what it has started, and waits until it is gone. Any thread may call this. */
     void kill() {
         group.kill();
-        group.awaitExit();
+        ProcessTree.awaitExit(process);
         try {
             logInput.close();
         } catch (IOException e) {

@@ -3,6 +3,7 @@ package distsys.run.program;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import distsys.run.Folders;
+import distsys.run.ProcessTree;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,7 +34,7 @@ final class Workspace {
         if (folder != null && Files.exists(folder)) return folder;
         Path created = Files.createTempDirectory("distsys-programs-").toAbsolutePath();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-            RUNNING.forEach(Workspace::stop);
+            RUNNING.forEach(ProcessTree::kill);
             try {
                 Folders.delete(created);
             } catch (IOException e) {
@@ -86,7 +87,7 @@ final class Workspace {
         try {
             return new Result(process.waitFor() == 0, take(out), take(err));
         } catch (InterruptedException e) {
-            stop(process);
+            ProcessTree.kill(process);
             Thread.currentThread().interrupt();
             throw new IllegalArgumentException("The build was interrupted.", e);
         } finally {
@@ -98,11 +99,5 @@ final class Workspace {
         String text = new String(Files.readAllBytes(file.toPath()), UTF_8);
         Files.delete(file.toPath());
         return text;
-    }
-
-    private static void stop(Process process) {
-        List<ProcessHandle> compilers = process.descendants().toList();
-        process.destroyForcibly();
-        compilers.forEach(ProcessHandle::destroyForcibly);
     }
 }
