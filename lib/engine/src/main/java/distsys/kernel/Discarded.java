@@ -1,5 +1,6 @@
 package distsys.kernel;
 
+import distsys.run.JavaText;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,7 +23,6 @@ final class Discarded {
 
     /** {@code run()} and {@code orThrow()} are called for their effect. */
     private static final Pattern CALL = Pattern.compile("(\\w+)\\s*\\.\\s*(?!(?:run|orThrow)\\b)(\\w+)\\s*\\(");
-    private static final Pattern COMMENTS = Pattern.compile("\\A(?:\\s|//.*|(?s:/\\*.*?\\*/))*+");
 
     /** The note for the latest snippet, if it earns one. It waits for the next snippet, since the last value of a cell is shown. */
     private String pending;
@@ -41,7 +41,7 @@ final class Discarded {
     }
 
     private static String note(JShell jshell, VarSnippet value) {
-        Matcher call = CALL.matcher(COMMENTS.matcher(value.source()).replaceFirst(""));
+        Matcher call = CALL.matcher(JavaText.code(value.source()).stripLeading());
         if (!call.lookingAt()) return null;
         String name = call.group(1), type = simple(value.typeName());
         boolean isCopy = jshell.variables().anyMatch(variable -> variable.name().equals(name) && simple(variable.typeName()).equals(type));

@@ -1,5 +1,6 @@
 package distsys.kernel;
 
+import distsys.run.JavaText;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
@@ -14,15 +15,13 @@ import java.util.regex.Pattern;
  */
 record Enclosing(String name, List<String> supertypes) {
 
-    private static final Pattern NOT_CODE = Pattern.compile("//.*|/\\*(?s:.*?)(?:\\*/|\\z)|\"\"\"(?s:.*?)(?:\"\"\"|\\z)"
-            + "|\"(?:[^\"\\\\\n]++|\\\\.)*+\"?|'\\\\?.'");
     private static final Pattern NAMED =
             Pattern.compile("(?<![\\w.])(?:class|interface|enum|record)\\s+(\\w+)\\s*(?:\\([^)]*\\))?([\\w\\s.,]*)$");
     private static final Pattern ANONYMOUS = Pattern.compile("\\bnew\\s+([\\w.]+)\\s*\\((?:[^()]++|\\([^()]*\\))*+\\)\\s*$");
 
     /** The classes that are open at the end of {@code text}, innermost first; none if it ends inside a comment or a string. */
     static List<Enclosing> atEndOf(String text) {
-        String code = NOT_CODE.matcher(text + ";").replaceAll(" ");
+        String code = JavaText.codeSoFar(text + ";");
         if (!code.endsWith(";")) return List.of();
         var open = new ArrayDeque<String>();
         for (int at = 0, start = 0; at < code.length(); at++) {

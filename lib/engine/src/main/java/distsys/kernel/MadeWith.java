@@ -1,7 +1,7 @@
 package distsys.kernel;
 
 import distsys.judge.grade.Drafts;
-import distsys.run.CellSources;
+import distsys.run.JavaText;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -68,7 +68,7 @@ final class MadeWith {
             define((DeclarationSnippet) snippet, snippet.source());
             return;
         }
-        String code = CellSources.code(snippet.source());
+        String code = JavaText.code(snippet.source());
         Set<String> names = names(code);
         Map<String, Integer> parts = parts(names);
         for (Matcher m = CHANGED.matcher(code); m.find(); ) {
@@ -93,7 +93,7 @@ final class MadeWith {
         String old = before.texts.put(snippet instanceof MethodSnippet method ? method.parameterTypes() : "", text);
         if (text.equals(old)) return;
         var names = new TreeSet<String>();
-        for (String one : before.texts.values()) names.addAll(names(CellSources.code(one)));
+        for (String one : before.texts.values()) names.addAll(names(JavaText.code(one)));
         definitions.put(name, new Definition(before.texts, before.version + (old == null ? 0 : 1), names));
         if (old == null) return;
         for (String user : definitions.keySet()) if (used(user).contains(name)) Drafts.changed(user);
@@ -152,7 +152,7 @@ final class MadeWith {
 
     /** The same for a cell, also through the variables that it reads. */
     Set<String> usedBy(String cell) {
-        return parts(names(CellSources.code(cell))).keySet();
+        return parts(names(JavaText.code(cell))).keySet();
     }
 
     private void noteIfOutdated(String variable) {

@@ -1,6 +1,6 @@
 package distsys.kernel;
 
-import distsys.run.CellSources;
+import distsys.run.JavaText;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -147,7 +147,7 @@ final class Overloads {
     private static String outsideBraces(String text) {
         var outside = new StringBuilder();
         int depth = 0;
-        for (char c : CellSources.code(text).toCharArray()) {
+        for (char c : JavaText.code(text).toCharArray()) {
             if (depth == 0) outside.append(c);
             if (c == '{') depth++;
             if (c == '}') depth--;

@@ -1,6 +1,7 @@
 package distsys.kernel;
 
 import distsys.run.CellSources;
+import distsys.run.JavaText;
 import distsys.slips.Slip;
 import distsys.slips.Slips;
 import java.util.ArrayList;
@@ -64,7 +65,7 @@ final class SlipText {
         if (!slip.compiler().isEmpty()) return Optional.empty();
         String name = slip.source().substring(slip.start(), slip.end());
         return Pattern.compile("\\b(?:class|interface|record|enum)\\s+" + Pattern.quote(name) + "\\b")
-                .matcher(CellSources.code(below)).find() ? Optional.of(name) : Optional.empty();
+                .matcher(JavaText.code(below)).find() ? Optional.of(name) : Optional.empty();
     }
 
     /** The name of the method whose arguments don't fit. javac names it, or else marks the one argument that is wrong. */
@@ -72,7 +73,7 @@ final class SlipText {
         Matcher named = MISFIT.matcher(slip.compiler());
         if (named.lookingAt()) return Optional.of(named.group(1));
         if (!slip.compiler().startsWith("incompatible types")) return Optional.empty();
-        String before = CellSources.code(slip.source().substring(0, slip.start()));
+        String before = JavaText.code(slip.source().substring(0, slip.start()));
         for (int at = before.length() - 1, depth = 0; at >= 0; at--) {
             if (before.charAt(at) == ')') depth++;
             if (before.charAt(at) == '(' && depth-- == 0) {

@@ -23,13 +23,6 @@ public final class CellSources {
     private static final String MAGIC = "BaseNotebookStatics.";
     private static final String CELL_MAGIC = MAGIC + "cellMagic(";
 
-    /** What can hold words that look like code: strings, characters, comments. */
-    /**
-     * Matches strings, characters and comments. It is a compile-time constant, so using it does not make a tab download this class.
-     * The quantifiers are possessive because a greedy one uses stack for each character, and a recorded run is a very long string.
-     */
-    public static final Pattern NO_CODE = Pattern.compile("(?s)\"\"\".*?\"\"\"|\"(?:\\\\.|[^\"\\\\\n])*+\""
-            + "|'(?:\\\\.|[^'\\\\\n])++'|//[^\n]*|/\\*.*?\\*/");
     private static final Pattern WRAPPED = Pattern.compile("REPL\\.\\$JShell\\$(\\d+)[A-Z\\d_]*");
     /** So many lines JShell writes before a snippet's own: the package, the imports in one, the class, its modifiers. */
     private static final int WRAPPING = 4;
@@ -63,11 +56,6 @@ public final class CellSources {
     public static String remedy(String diagnosis) {
         return diagnosis.contains("sealed class must have subclasses")
                 ? "; in a notebook they are declared inside it: sealed interface Msg { record Hello() implements Msg {} }" : "";
-    }
-
-    /** The text with a space for each string, character and comment, so that every name in it is one of the program. */
-    public static String code(String text) {
-        return NO_CODE.matcher(text).replaceAll(" ");
     }
 
     /** A new cell is evaluated. */

@@ -1,6 +1,6 @@
 package distsys.slips;
 
-import distsys.run.CellSources;
+import distsys.run.JavaText;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -172,8 +172,7 @@ final class SyntaxSlips {
 
     /** The source at the same length, with spaces for comments and underscores inside literals. */
     static String masked(String source) {
-        return CellSources.NO_CODE.matcher(source).replaceAll(found -> {
-            String text = found.group();
+        return JavaText.masked(source, text -> {
             if (text.startsWith("/") || text.startsWith("'\\")) return text.replaceAll("[^\n]", " ") + " ".repeat(surrogatePairs(text));
             return text.charAt(0) + "_".repeat(text.length() - 2) + text.charAt(0);
         }).replace('\t', ' ');

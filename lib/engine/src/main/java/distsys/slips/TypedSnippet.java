@@ -16,7 +16,7 @@ import com.sun.source.util.JavacTask;
 import com.sun.source.util.TreePath;
 import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.Trees;
-import distsys.run.CellSources;
+import distsys.run.JavaText;
 import java.io.IOException;
 import java.io.Writer;
 import java.net.URI;
@@ -72,7 +72,7 @@ final class TypedSnippet implements AutoCloseable {
         source = snippet.source();
         Snippet.Kind kind = snippet instanceof ErroneousSnippet broken ? broken.probableKind() : snippet.kind();
         boolean isMember = kind == Snippet.Kind.TYPE_DECL || kind == Snippet.Kind.METHOD;
-        String before = shell.imports().map(one -> one.source() + (CellSources.code(one.source()).contains(";") ? "\n" : "\n;"))
+        String before = shell.imports().map(one -> one.source() + (JavaText.code(one.source()).contains(";") ? "\n" : "\n;"))
                 .collect(Collectors.joining()) + "class $Cell {\n" + context(shell, snippet)
                 + (isMember ? modifier(source) : "static void $run() throws Throwable {\n");
         offset = before.length();
@@ -101,7 +101,7 @@ final class TypedSnippet implements AutoCloseable {
         var text = new StringBuilder();
         for (int length = -1; length < text.length(); ) {
             length = text.length();
-            var words = new HashSet<>(List.of(CellSources.code(snippet.source() + "\n" + text).split("[^\\p{L}\\p{N}_$]+")));
+            var words = new HashSet<>(List.of(JavaText.code(snippet.source() + "\n" + text).split("[^\\p{L}\\p{N}_$]+")));
             for (DeclarationSnippet other : List.copyOf(left)) {
                 if (!words.contains(other.name())) continue;
                 left.remove(other);
@@ -117,13 +117,13 @@ final class TypedSnippet implements AutoCloseable {
     }
 
     private static String modifier(String declaration) {
-        return CellSources.code(declaration).matches("(?s)[^({]*\\bstatic\\b.*") ? "" : "static ";
+        return JavaText.code(declaration).matches("(?s)[^({]*\\bstatic\\b.*") ? "" : "static ";
     }
 
     /** Whether the snippet declares a method of this name, and mentions it nowhere else. */
     boolean declaresUnused(String name) {
         return paths.keySet().stream().anyMatch(tree -> tree instanceof MethodTree method && method.getName().contentEquals(name))
-                && Stream.of(CellSources.code(source).split("[^\\p{L}\\p{N}_$]+")).filter(name::equals).count() == 1;
+                && Stream.of(JavaText.code(source).split("[^\\p{L}\\p{N}_$]+")).filter(name::equals).count() == 1;
     }
 
     List<Problem> problems() {

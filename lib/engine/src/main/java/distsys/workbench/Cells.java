@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import distsys.judge.source.SavedText;
 import distsys.model.Node;
-import distsys.run.CellSources;
 import distsys.run.Imports;
+import distsys.run.JavaText;
 import distsys.run.tape.Source;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -132,10 +132,10 @@ public final class Cells {
     private void take(Snippet snippet, String where, int line) {
         String source = snippet.source();
         switch (snippet.kind()) {
-            case IMPORT -> imports.add(CellSources.code(source).replaceAll("[\\s;]+", " ").strip() + ";");
+            case IMPORT -> imports.add(JavaText.code(source).replaceAll("[\\s;]+", " ").strip() + ";");
             case TYPE_DECL, METHOD -> declare(name(snippet), source, where, line);
             case VAR -> {
-                if (CellSources.code(source).strip().startsWith("var ")) return;
+                if (JavaText.code(source).strip().startsWith("var ")) return;
                 declare(name(snippet), source, where, line);
                 variables.add(name(snippet));
             }
@@ -151,7 +151,7 @@ public final class Cells {
 
     /** Takes a statement that could not be analysed, if it names a type. */
     private void byName(String source, String where, int line) {
-        Matcher type = TYPE.matcher(CellSources.code(source));
+        Matcher type = TYPE.matcher(JavaText.code(source));
         if (type.find()) declare(type.group(1), source, where, line);
     }
 
@@ -189,7 +189,7 @@ public final class Cells {
 
     /** What precedes a declaration's body, without comments, annotations' arguments and type parameters. */
     private String header(String name) {
-        String header = CellSources.code(text(name)).replaceAll("\\([^()]*\\)", " ").split("\\{", 2)[0];
+        String header = JavaText.code(text(name)).replaceAll("\\([^()]*\\)", " ").split("\\{", 2)[0];
         for (String longer = ""; !header.equals(longer); header = header.replaceAll("<[^<>]*>", " ")) longer = header;
         return header;
     }
@@ -241,7 +241,7 @@ public final class Cells {
     String source(String wanted, Set<String> omitted) {
         var needed = new LinkedHashSet<String>(List.of(wanted));
         for (var todo = new ArrayList<>(needed); !todo.isEmpty(); ) {
-            Matcher word = WORD.matcher(CellSources.code(text(todo.removeLast())));
+            Matcher word = WORD.matcher(JavaText.code(text(todo.removeLast())));
             while (word.find()) {
                 String name = word.group();
                 if (declarations.containsKey(name) && !omitted.contains(name) && needed.add(name)) todo.add(name);

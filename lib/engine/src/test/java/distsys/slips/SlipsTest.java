@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.Depth;
-import distsys.run.CellSources;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -137,10 +136,5 @@ class SlipsTest {
                     String advice = RunTimeSlips.advice(thrown.getClass().getName(), Objects.toString(thrown.getMessage(), ""));
                     assertTrue(advice.contains(fix), advice);
                 });
-    }
-
-    @Test @DisplayName("a string as long as a recorded run does not overflow the stack")
-    void longString() {
-        assertEquals("recorded()", ("recorded(\"" + "a\\n".repeat(50_000) + "\")").replaceAll(CellSources.NO_CODE.pattern(), ""));
     }
 }

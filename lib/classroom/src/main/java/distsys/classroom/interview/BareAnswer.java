@@ -4,8 +4,8 @@ import distsys.judge.edits.AnswerCode;
 import distsys.judge.grade.Exercise;
 import distsys.judge.source.Definitions;
 import distsys.judge.source.Replay;
-import distsys.judge.source.Work;
 import distsys.run.Imports;
+import distsys.run.JavaText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -78,7 +78,7 @@ final class BareAnswer {
 
     /** A line that held only a comment is left out, and so are repeated blank lines. */
     private static String withoutComments(String cell) {
-        return Work.withoutComments(cell.replaceAll("(?m)^[ \\t]*//(?!.*\\*/).*\\R", "")).lines()
+        return JavaText.withoutComments(cell.replaceAll("(?m)^[ \\t]*//(?!.*\\*/).*\\R", "")).lines()
                 .map(line -> line.replace("\t", "    ").stripTrailing())
                 .collect(Collectors.joining("\n")).replaceAll("\n{3,}", "\n\n");
     }

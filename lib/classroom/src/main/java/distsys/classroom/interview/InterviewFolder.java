@@ -17,7 +17,7 @@ import distsys.classroom.week.Layout;
 import distsys.judge.grade.Exercises;
 import distsys.judge.interview.Interviewed;
 import distsys.judge.interview.Interviewed.Topic;
-import distsys.judge.source.Work;
+import distsys.run.JavaText;
 import distsys.trace.Shortened;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -110,7 +110,7 @@ public final class InterviewFolder {
         List<String> fitting = Pattern.compile("\\bclass\\s+([\\p{L}\\w$]+)\\s+extends\\s+(?:"
                         + exercise.type().getPackageName() + "\\.)?"
                         + exercise.type().getSimpleName() + "\\b")
-                .matcher(Work.withoutComments(String.join("\n", submission.work().cells())))
+                .matcher(JavaText.withoutComments(String.join("\n", submission.work().cells())))
                 .results().map(found -> found.group(1)).toList();
         if (fitting.contains(exercise.answer())) return exercise.answer();
         return answers.isEmpty() && !fitting.isEmpty() ? fitting.getLast() : "";

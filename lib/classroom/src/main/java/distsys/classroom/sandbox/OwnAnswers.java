@@ -6,6 +6,7 @@ import distsys.judge.question.OwnRun;
 import distsys.judge.question.Question.Mark;
 import distsys.judge.question.Question.Marked;
 import distsys.judge.source.Work;
+import distsys.run.JavaText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -64,7 +65,7 @@ record OwnAnswers(String exercise, String name, List<Marked> marked, String prob
      * @return null if the notebook asks nothing about this exercise, or if the questions were left out
      */
     static OwnAnswers of(Exercise exercise, Work work, RemoteSubject<?> answer, Collection<String> names) {
-        String code = work.cells().stream().map(Work::withoutComments).collect(Collectors.joining("\n"));
+        String code = work.cells().stream().map(JavaText::withoutComments).collect(Collectors.joining("\n"));
         String name = last(code, "questions\\s*\\(\\s*\"" + exercise.id() + "\"\\s*,\\s*[\\w$.\\s]+\\.\\s*class\\s*,\\s*" + STRING
                 + "\\s*\\)");
         String answers = last(code, "answers\\s*\\(\\s*\"" + exercise.id() + "\"((?:\\s*,\\s*" + VALUE + ")*)\\s*\\)");

@@ -1,7 +1,7 @@
 package distsys.classroom.uploads;
 
 import distsys.judge.source.JavaFiles;
-import distsys.judge.source.Work;
+import distsys.run.JavaText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -73,7 +73,7 @@ record JavaFile(String place, Stamp stamp, String text, Set<String> classes, Set
         var used = new ArrayList<>(List.of(this));
         var declared = new HashSet<>(classes);
         for (int i = 0; i < used.size(); i++) {
-            Matcher words = WORD.matcher(Work.withoutComments(used.get(i).text));
+            Matcher words = WORD.matcher(JavaText.withoutComments(used.get(i).text));
             while (words.find()) {
                 JavaFile needed = byClass.get(words.group());
                 if (needed == null || declared.contains(words.group())) continue;

@@ -8,7 +8,7 @@ import distsys.judge.grade.EarlierAnswer;
 import distsys.model.NodeId;
 import distsys.model.Steps;
 import distsys.progress.Progress;
-import distsys.run.CellSources;
+import distsys.run.JavaText;
 import distsys.run.tape.Source;
 import distsys.workbench.Cells;
 import distsys.workbench.NodeJar;
@@ -60,7 +60,7 @@ public final class StoreCompiler {
         cells.add(IMPORTS, "");
         for (Path file : files) cells.add(file, file.getFileName().toString());
         String store = wanted.isEmpty() ? findStore(cells) : wanted;
-        if (CellSources.code(cells.text(store).replace("\"not written yet\"", "$stub")).contains("$stub")) {
+        if (JavaText.code(cells.text(store).replace("\"not written yet\"", "$stub")).contains("$stub")) {
             throw new IllegalArgumentException(store + " is not written yet; finish part A of lab 60, and save it");
         }
         List<String> ancestry = cells.ancestry(store);

@@ -1,6 +1,6 @@
 package distsys.judge.grade;
 
-import distsys.run.CellSources;
+import distsys.run.JavaText;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -31,7 +31,7 @@ public final class Drafts {
      */
     public static synchronized void failed(String cell, String why) {
         int depth = 0;
-        for (Matcher m = TYPE.matcher(CellSources.code(cell)); m.find(); ) {
+        for (Matcher m = TYPE.matcher(JavaText.code(cell)); m.find(); ) {
             if (m.group().equals("{")) depth++;
             else if (m.group().equals("}")) depth--;
             else if (depth == 0) FAILED.put(m.group(1), why);

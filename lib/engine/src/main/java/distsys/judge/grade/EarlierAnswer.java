@@ -1,7 +1,7 @@
 package distsys.judge.grade;
 
 import distsys.progress.Progress;
-import distsys.run.CellSources;
+import distsys.run.JavaText;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
@@ -36,8 +36,8 @@ public final class EarlierAnswer {
      */
     public static String withoutClashes(String earlier, String answer, String later) {
         String result = earlier;
-        String code = CellSources.code(later);
-        String declarations = CellSources.code(earlier);
+        String code = JavaText.code(later);
+        String declarations = JavaText.code(earlier);
         for (Matcher found = Pattern.compile(TYPE + "([A-Z]\\w*)").matcher(declarations); found.find(); ) {
             int depth = declarations.chars().limit(found.start()).map(c -> c == '{' ? 1 : c == '}' ? -1 : 0).sum();
             // The later class sees top-level types, and inherits direct members.

@@ -1,7 +1,7 @@
 package distsys.judge.source;
 
 import distsys.judge.source.Replay.Piece;
-import distsys.run.CellSources;
+import distsys.run.JavaText;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -28,7 +28,7 @@ final class NeededImports {
         var missing = new HashSet<String>();
         parts.forEach(part -> missing.addAll(part.mentions().names()));
         for (Piece part : parts) {
-            Mentions.TYPE.matcher(CellSources.code(part.source())).results()
+            Mentions.TYPE.matcher(JavaText.code(part.source())).results()
                     .forEach(declared -> missing.remove(declared.group(1)));
         }
         own.stream().map(NeededImports::matcher).filter(Matcher::matches)
@@ -51,6 +51,6 @@ final class NeededImports {
     }
 
     private static Matcher matcher(Piece declaration) {
-        return IMPORT.matcher(CellSources.code(declaration.source()));
+        return IMPORT.matcher(JavaText.code(declaration.source()));
     }
 }

@@ -1,5 +1,6 @@
 package distsys.judge.source;
 
+import distsys.run.JavaText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,41 +39,10 @@ public record Work(List<String> cells, Map<String, String> answers, String probl
         var answers = new LinkedHashMap<String, String>();
         var submitted = new LinkedHashMap<String, String>();
         for (String source : sources) {
-            var match = HANDED_IN.matcher(withoutComments(source));
+            var match = HANDED_IN.matcher(JavaText.withoutComments(source));
             while (match.find()) (match.group(1).equals("submit") ? submitted : answers).put(match.group(2), match.group(3));
         }
         answers.putAll(submitted);                              // what is graded after it was handed in is an experiment
         return answers;
-    }
-
-    /** What looks like a comment within a string is none, and the other way round. */
-    public static String withoutComments(String cell) {
-        var out = new StringBuilder();
-        for (int at = 0, end; at < cell.length(); at = end) {
-            if (cell.startsWith("//", at)) {
-                end = cell.indexOf('\n', at) < 0 ? cell.length() : cell.indexOf('\n', at);
-            } else if (cell.startsWith("/*", at)) {
-                end = after(cell, "*/", at + 2);
-            } else {
-                end = cell.startsWith("\"\"\"", at) ? after(cell, "\"\"\"", at + 3)
-                        : cell.charAt(at) == '"' || cell.charAt(at) == '\'' ? quoted(cell, at) : at + 1;
-                out.append(cell, at, end);
-            }
-        }
-        return out.toString();
-    }
-
-    private static int after(String cell, String mark, int from) {
-        int at = cell.indexOf(mark, from);
-        return at < 0 ? cell.length() : at + mark.length();
-    }
-
-    /** Where the string that begins here ends; it ends with its line at the latest. */
-    private static int quoted(String cell, int from) {
-        for (int at = from + 1; at < cell.length() && cell.charAt(at) != '\n'; at++) {
-            if (cell.charAt(at) == '\\') at++;
-            else if (cell.charAt(at) == cell.charAt(from)) return at + 1;
-        }
-        return from + 1;
     }
 }

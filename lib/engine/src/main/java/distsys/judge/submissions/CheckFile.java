@@ -12,7 +12,7 @@ import distsys.judge.source.JavaFiles;
 import distsys.judge.source.Notebook;
 import distsys.judge.source.Work;
 import distsys.model.Steps;
-import distsys.run.CellSources;
+import distsys.run.JavaText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,7 +99,7 @@ public final class CheckFile {
         var answering = new Work(work.cells(), Map.of(exercise.id(), name), "", work.files());
         String outer = name.split("\\.")[0];
         boolean isFromThePaper = Definitions.members(work.cells(), name).stream().filter(piece -> piece.declares().contains(outer))
-                .anyMatch(piece -> FROM_THE_PAPER.matcher(CellSources.code(piece.source())).find());
+                .anyMatch(piece -> FROM_THE_PAPER.matcher(JavaText.code(piece.source())).find());
         var loaded = new AtomicReference<Definitions>();
         // A notebook's own check saves its cell, and later labs know the class only by its usual name.
         Supplier<String> source = () -> work.files() && name.equals(exercise.answer()) && loaded.get() != null

@@ -4,7 +4,7 @@ import static distsys.kernel.speed.Shortcuts.call;
 import static distsys.kernel.speed.Shortcuts.opened;
 import static distsys.kernel.speed.Shortcuts.type;
 
-import distsys.run.CellSources;
+import distsys.run.JavaText;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -95,7 +95,7 @@ final class Wrappers {
     }
 
     private static List<String> nestedTypes(Snippet snippet) {
-        return TYPE.matcher(CellSources.code(snippet.source())).results().skip(1)
+        return TYPE.matcher(JavaText.code(snippet.source())).results().skip(1)
                 .map(type -> (type.group(1) == null && type.group(2).equals("class") ? "inner " : "") + type.group(3)).toList();
     }
 

@@ -1,6 +1,6 @@
 package distsys.run.rules;
 
-import distsys.run.CellSources;
+import distsys.run.JavaText;
 import distsys.run.tape.CellCode;
 import distsys.run.tape.Source;
 import distsys.run.tape.Sources;
@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  */
 public final class WithoutRule extends ClassLoader {
 
-    private static final Pattern WRAPPER = Pattern.compile("REPL[./]\\$JShell\\$\\w+"), NO_CODE = CellSources.NO_CODE;
+    private static final Pattern WRAPPER = Pattern.compile("REPL[./]\\$JShell\\$\\w+");
 
     /** Causes can form a cycle. */
     private static final int MOST_CAUSES = 10;
@@ -120,9 +121,9 @@ public final class WithoutRule extends ClassLoader {
         String[] unit = wrapped == null ? null : wrapped.split("\n", -1);
         for (Source source : Sources.ofCell(wrapper)) {
             String[] lines = source.text().split("\n", -1);
-            for (Matcher comment = NO_CODE.matcher(source.text()); unit != null && comment.find(); ) {
+            for (MatchResult comment : JavaText.commentsAndLiterals(source.text())) {
                 Matcher marked = mark.matcher(comment.group());
-                if (!marked.matches()) continue;
+                if (unit == null || !marked.matches()) continue;
                 String[] before = source.text().substring(0, comment.start()).split("\n", -1);
                 int line = before.length - 1;
                 if (before[line].isBlank()) continue;

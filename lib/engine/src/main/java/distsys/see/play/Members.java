@@ -1,7 +1,7 @@
 package distsys.see.play;
 
 import distsys.model.Node;
-import distsys.run.CellSources;
+import distsys.run.JavaText;
 import distsys.run.tape.Source;
 import distsys.run.tape.Sources;
 import java.io.IOException;
@@ -20,7 +20,7 @@ final class Members {
     /** @param header its declaration up to the body, without modifiers that an override may change */
     record Member(String name, String header, List<String> lines) {}
 
-    private static final Pattern NO_CODE = CellSources.NO_CODE, NAME = Pattern.compile("(?<![@\\w])(\\w+)\\s*[(=;]");
+    private static final Pattern NAME = Pattern.compile("(?<![@\\w])(\\w+)\\s*[(=;]");
     private static final Pattern TYPE = Pattern.compile("^[^=(]*\\b(class|record|enum|interface) \\w");
     private static final Pattern MODIFIERS = Pattern.compile("^(?:(?:@Override|public|protected|private)\\s+)+");
 
@@ -44,7 +44,7 @@ final class Members {
     }
 
     static List<Member> declaredIn(String source, String className) {
-        String code = NO_CODE.matcher(source).replaceAll(found -> " ".repeat(found.group().length()));
+        String code = JavaText.masked(source, found -> " ".repeat(found.length()));
         Matcher opening = Pattern.compile("\\bclass\\s+" + Pattern.quote(className) + "\\b[^{]*\\{").matcher(code);
         var all = new ArrayList<Member>();
         if (className.isEmpty() || !opening.find()) return all;
