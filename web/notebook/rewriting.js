@@ -2,18 +2,18 @@
 // This is tools/course/desk/rewriting.py; test_rewriting.py keeps the two equal.
 import { text } from './cell-text.js';
 import { combine } from './combine.js';
+import { onlyCode } from './java-text.js';
 import { key, origins, same, update } from './update.js';
 
 const UNTAGGED = 2;
 const GRADED = /^grade\("([\w-]+)",\s*(\w+)\.class\)$/, OWN_RUN = /^(questions|answers)\("([\w-]+)"/;
 const DECLARED = /^(?:\w+ )*(?:class|record|interface|enum) (\w+)|^(?:\w[\w.<>[\],?]* )+(\w+)(\(| =)/gm;
-const NO_CODE = /"(?:\\.|[^"\\\n])*"|\/\/[^\n]*|\/\*[\s\S]*?\*\//g;
 const link = name => '*This lesson has been rewritten. Your answers to its exercises have moved here; all your other edits and notes are '
   + `in [your copy of the earlier edition](${name}).*`;
 
 const tags = cell => Array.isArray(cell?.metadata?.tags) ? cell.metadata.tags.map(String) : [];
 const edition = cells => +(tags(cells[0]).map(tag => /^edition:(\d+)$/.exec(tag)?.[1]).find(Boolean) ?? UNTAGGED);
-const wordsOf = cell => text(cell).replace(NO_CODE, ' ').match(/\w+/g) ?? [];
+const wordsOf = cell => onlyCode(text(cell)).match(/\w+/g) ?? [];
 const declared = (cell, withVariables = true) => cell.cell_type !== 'code' ? []
   : [...text(cell).matchAll(DECLARED)].filter(match => withVariables || match[3] !== ' =').map(match => match[1] ?? match[2]);
 const ascending = numbers => [...numbers].sort((a, b) => a - b);

@@ -1,5 +1,6 @@
 // Highlights, in the learner's editor, the lines of the step that the debugger is at. docs/debugger.md describes the event `ds-lines`.
 import { element } from './element.js';
+import { withoutComments } from './java-text.js';
 
 const MOST_NOTES = 3, MOST_WRITES = 2;
 /** In characters. A longer value would push the code apart, so it shows only its start until it is clicked. */
@@ -21,7 +22,7 @@ function chip({ kind, text }) {
 
 /** The node's last earlier writes of the fields and disk keys that this step's lines mention. Those that a crash erased come first. */
 function earlierWrites({ step, node, lines, fields, related }, files) {
-  const words = new Set(lines.flatMap(line => line.source.text.replace(/\/\/.*/, '').match(/"[^"]*"|[\w$]+/g) ?? []));
+  const words = new Set(lines.flatMap(line => withoutComments(line.source.text).match(/"[^"]*"|[\w$]+/g) ?? []));
   const visits = files.flatMap(file => file.lines).flatMap(line => line.passes)
     .filter(pass => node ? pass.step.node === node && pass.step.index < step : related?.includes(pass.step)).flatMap(pass => pass.visits);
   const latest = new Map(visits.sort((a, b) => a.index - b.index).flatMap(visit =>

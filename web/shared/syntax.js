@@ -1,19 +1,18 @@
 // Splits a cell into JShell's snippets, and parses each with the editor's grammar: https://lezer.codemirror.net/docs/ref/#lr.LRParser
 // That grammar (src/java.grammar in @lezer/java 1.2.2) lacks parts of Java 25, so those are first rewritten into forms that it has.
 import { parser } from './editor/lezer-java.js';
+import { NO_CODE } from './java-text.js';
 
 /** In strict mode, the parser throws instead of guessing. The grammar has methods only in a class, and statements only outside one. */
 const MEMBERS = parser.configure({ top: 'ClassContent', strict: true });
 const STATEMENTS = parser.configure({ top: 'Program', strict: true });
 
 /** https://docs.oracle.com/javase/specs/jls/se25/html/jls-3.html#jls-3.5 */
-const COMMENT = /\/\/.*|\/\*[^]*?\*\//;
-const QUOTED = /"""(?:\\[^]|[^\\])*?"""|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])+'/;
 const NUMBER = /\.?\d(?:[eEpP][-+]\d|[\w.])*/;
 const WORD = /[\p{ID_Start}\p{Sc}_][\p{ID_Continue}\p{Sc}]*/u;
 const OPERATOR = /->|::|\.\.\.|\+\+|--|&&|\|\||(?:<<|>>>?|[-+*/%&|^!=<>])=?/;
 const TOKEN = new RegExp(
-  [COMMENT, QUOTED, NUMBER, WORD, OPERATOR, /@interface\b|\S/].map(part => part.source).join('|'), 'gu');
+  [NO_CODE, NUMBER, WORD, OPERATOR, /@interface\b|\S/].map(part => part.source).join('|'), 'gu');
 const STARTS_WITH_WORD = new RegExp(`^${WORD.source}`, 'u');
 
 /** The grammar reserves the words of module declarations everywhere. They get a suffix that no Java name can have. */

@@ -11,13 +11,13 @@ from nbformat.v4 import new_code_cell
 
 from ..content import lessons
 from ..content.check_cells import without_checks
-from ..content.java_text import declarations, parts
+from ..content.java_text import NO_CODE, declarations, parts
 from .execute import execute
 from .pattern import is_visible
 
 TOLERATED = 1 / 20  # the share of changed cells that may end in an error
 # Texts and comments are matched only so that the numbers in them are passed over.
-NUMBER = re.compile(r'"""[\s\S]*?"""|"(?:\\.|[^"\\\n])*"|//[^\n]*|/\*[\s\S]*?\*/|(?<![\w.])(\d[\d_]*(?:\.\d+)?)(?![\w.])')
+NUMBER = re.compile(NO_CODE.pattern + r"|(?<![\w.])(\d[\d_]*(?:\.\d+)?)(?![\w.])")
 NO_EXPERIMENT = re.compile(r"\b(?:grade|predict|questions|answers)\(")
 
 

@@ -1,16 +1,34 @@
-"""Finds the types that a cell of Java declares: no other part of a cell can stand in a file."""
+"""Reads Java without parsing it: tells code from comments and literals, and finds a cell's types.
+
+web/shared/java-text.js has the same patterns; tools/tests/content/test_java_text.py checks both.
+"""
 
 import re
 from collections.abc import Iterator
 
-# What can hold braces that are none: texts, characters, comments.
-TOKEN = re.compile(r'"""(?:\\.|[^\\])*?"""|"(?:\\.|[^"\\\n])*"|\'(?:\\.|[^\'\\\n])*\'|//[^\n]*|/\*.*?\*/|[{};]', re.S)
-NO_CODE = re.compile(r"//[^\n]*|/\*.*?\*/|@\w+(?:\([^)]*\))?", re.S)
+# https://docs.oracle.com/javase/specs/jls/se25/html/jls-3.html#jls-3.5
+COMMENT = r"//[^\n]*|/\*[\s\S]*?\*/"
+QUOTED = r'"""(?:\\[\s\S]|[^\\])*?"""|"(?:\\.|[^"\\\n])*"|' + r"'(?:\\.|[^'\\\n])+'"
+NO_CODE = re.compile(f"{COMMENT}|{QUOTED}")
+# Comments and literals are matched so that the braces in them are passed over.
+TOKEN = re.compile(NO_CODE.pattern + "|[{};]")
+ANNOTATION = re.compile(r"@\w+(?:\([^)]*\))?")
 TYPE = re.compile(r"(?:(?:public|final|abstract|static|sealed|non-sealed|strictfp)\s+)*(?:class|record|interface|enum)\s+\w")
 
 
+def only_code(source: str) -> str:
+    """With a space for each comment and literal."""
+    return NO_CODE.sub(" ", source)
+
+
+def without_comments(source: str) -> str:
+    return NO_CODE.sub(lambda found: "" if found[0].startswith("/") else found[0], source)
+
+
 def declarations(cell: str) -> list[str]:
-    return [part for part in parts(cell) if TYPE.match(NO_CODE.sub(" ", part).strip())]
+    """The types that a cell declares. No other part of a cell can stand in a file."""
+    return [part for part in parts(cell)
+            if TYPE.match(ANNOTATION.sub(" ", only_code(part)).strip())]
 
 
 def parts(cell: str) -> Iterator[str]:

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from ..base.failure import Failure
-from .java_text import TOKEN
+from .java_text import NO_CODE, without_comments
 
 MARK = "//:"
 NEAR_MARK = re.compile(r"(?://\s+|/\*+\s*):\s+\w+ \w")
@@ -18,7 +18,7 @@ Stage = tuple[str, str]  # the ids of an exercise and of one of its stages
 
 def bare(line: str) -> str:
     """Without its comment and spaces, in which a worked solution may differ from the lesson."""
-    return "".join(TOKEN.sub(lambda token: "" if token[0].startswith("/") else token[0], line).split())
+    return "".join(without_comments(line).split())
 
 
 @dataclass(frozen=True)
@@ -73,7 +73,7 @@ def span_of(mark: str, stages: list[Stage]) -> range:
 
 def is_misspelled_mark(line: str, stages: list[Stage]) -> bool:
     """Such as `// : from votes` or `// from votes`, which would otherwise pass for a comment."""
-    if any(map(NEAR_MARK.match, TOKEN.findall(line))):
+    if any(map(NEAR_MARK.match, NO_CODE.findall(line))):
         return True
     try:
         return "//" in line and bool(span_of(" ".join(line.rpartition("//")[2].lstrip(" :;").split()), stages))

@@ -7,6 +7,7 @@ web/notebook/rewriting.js does the same in a browser; tools/tests/desk/test_rewr
 import re
 from collections.abc import Sequence
 
+from ..content.java_text import only_code
 from ..content.notebooks import Cell, tags, text
 from .merge import key, origins
 
@@ -16,7 +17,6 @@ GRADED = re.compile(r'grade\("([\w-]+)",\s*(\w+)\.class\)')
 OWN_RUN = re.compile(r'(questions|answers)\("([\w-]+)"')
 # At the margin: a type, or a method or variable after its type.
 DECLARED = re.compile(r"^(?:\w+ )*(?:class|record|interface|enum) (\w+)|^(?:\w[\w.<>\[\],?]* )+(\w+)(\(| =)", re.M)
-NO_CODE = re.compile(r'"(?:\\.|[^"\\\n])*"|//[^\n]*|/\*[\s\S]*?\*/')
 LINK = ("*This lesson has been rewritten. Your answers to its exercises have moved here; all your other edits and notes are in "
         "[your copy of the earlier edition]({}).*")
 
@@ -43,7 +43,7 @@ def declared(cell: Cell, with_variables: bool = True) -> set[str]:
 
 
 def words(cell: Cell) -> set[str]:
-    return set(re.findall(r"\w+", NO_CODE.sub(" ", text(cell))))
+    return set(re.findall(r"\w+", only_code(text(cell))))
 
 
 def places(cells: Sequence[Cell]) -> dict[str, int]:

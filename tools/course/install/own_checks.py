@@ -12,7 +12,7 @@ from ..base.failure import Failure
 from ..base.paths import CHECKS, COURSE, LIBRARY, shown
 from ..base.process import without_java_options
 from ..base.text_files import read_text
-from ..content.java_text import TOKEN
+from ..content.java_text import without_comments
 from . import jdk
 
 EPOCH = (2025, 1, 1, 0, 0, 0)  # equal sources give an equal jar, and the grader keeps the results of an equal jar
@@ -28,8 +28,7 @@ def exercise_ids() -> dict[str, Path]:
     """The file that checks each exercise, in the library or in checks/. Raises a Failure if two have the same id."""
     found: dict[str, Path] = {}
     for file in [*(LIBRARY / "src/main/java/distsys/exercise").rglob("*Exercise.java"), *sources()]:
-        without_comments = TOKEN.sub(lambda token: "" if token[0][0] == "/" else token[0], read_text(file))
-        for identity in ASKS.findall(without_comments):
+        for identity in ASKS.findall(without_comments(read_text(file))):
             if (first := found.setdefault(identity, file)) != file:
                 owner = shown(first) if first.is_relative_to(CHECKS) else "one of the library's exercises"
                 raise Failure(f"{shown(file)} has the id {identity}, and so does {owner}; change it there and in the lesson.")

@@ -4,13 +4,13 @@ import { element } from './element.js';
 import { codeButton, drawCard } from './exercise-card.js';
 import { GRADED } from './exercise-task.js';
 import { UNTOUCHED } from './incidents.js';
+import { onlyCode } from './java-text.js';
 
 export const sourceOf = (widget) => widget.model?.sharedModel.getSource() ?? '';
 
-/** It goes by lines, which is right even if a brace is missing. */
+/** It does not parse, so it is right even if a brace is missing. */
 export const declares = (source, name) =>
-  new RegExp(`^[^/"\\n]*(?:"[^"\\n]*"[^/"\\n]*)*\\b(?:class|record|enum)\\s+${name}\\b`, 'm')
-    .test(source.replace(/^\s*\/\*.*?\*\//gms, ''));
+  new RegExp(`\\b(?:class|record|enum)\\s+${name}\\b`).test(onlyCode(source));
 
 /** A cell with a learner's class, as exercise-screen.js wants it. */
 class AnswerCell {
