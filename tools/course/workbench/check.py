@@ -1,6 +1,7 @@
 """./course check: is a recorded history one that a model allows? The library answers, see its package distsys.judge.histories."""
 
 import argparse
+import json
 import subprocess
 
 from ..base import locales
@@ -28,14 +29,10 @@ def parser() -> argparse.ArgumentParser:
 
 
 def main(arguments: list[str]) -> int:
-    options = parser().parse_args(arguments)
+    options = vars(parser().parse_args(arguments))
+    files = options.pop("files")
     setup.library_only()
     command = [jdk.find().java, "-XX:MaxRAMPercentage=60", "-XX:+UseParallelGC", "-cp", str(library.JAR),
-               "distsys.judge.histories.CheckFiles", *options.files, "--model", options.model]
-    for name in ("data", "format"):
-        if getattr(options, name):
-            command += [f"--{name}", getattr(options, name)]
-    if options.json:
-        command.append("--json")
+               "distsys.judge.histories.CheckFiles", json.dumps(options), *files]
     # UTF-8 is for the names of files.
     return subprocess.run(command, env=without_java_options() | {"LC_ALL": locales.fallback()}).returncode

@@ -1,6 +1,7 @@
 package distsys.judge.histories;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import distsys.judge.check.Checker;
 import distsys.judge.check.Models;
@@ -16,14 +17,14 @@ import distsys.trace.file.Recorded;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * {@code ./course check FILE… --model M [--data D] [--format F] [--json] [--coverage]}: one JSON line a file on stdout; unless
- * {@code --json} is given, what is wrong also stands on stderr for people, with the operations that show it. With {@code --coverage}
- * stderr also tells what the history had occasion to show. The exit code is the worst of all files.
+ * {@code ./course check FILE… --model M [--data D] [--format F] [--json]}: one JSON line a file on stdout; unless
+ * {@code --json} is given, what is wrong also stands on stderr for people, with the operations that show it.
+ * The exit code is the worst of all files.
  */
 public final class CheckFiles {
 
@@ -34,54 +35,32 @@ public final class CheckFiles {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final List<Path> files = new ArrayList<>();
-    private String model = "", data = "";
-    private HistoryFormat format;
-    private boolean json, coverage;
+    private final String model, data;
+    private final HistoryFormat format;
+    private final boolean json;
 
-    private CheckFiles() {}
-
-    public static void main(String[] args) {
-        var check = new CheckFiles();
-        try {
-            check.take(args);
-        } catch (IllegalArgumentException wrong) {
-            System.err.println("check: " + wrong.getMessage());
-            System.exit(WRONG_USE);
-        }
-        System.exit(check.all());
-    }
-
-    private void take(String[] args) {
-        for (int i = 0; i < args.length; i++) {
-            String option = args[i];
-            if (!option.startsWith("--")) {
-                files.add(Path.of(option));
-            } else if (option.equals("--json")) {
-                json = true;
-            } else if (option.equals("--coverage")) {
-                coverage = true;
-            } else if (i + 1 == args.length) {
-                throw new IllegalArgumentException(option + " is unknown, or lacks its value");
-            } else {
-                String value = args[++i];
-                switch (option) {
-                    case "--model" -> model = value;
-                    case "--data" -> data = value;
-                    case "--format" -> format = HistoryFormat.named(value);
-                    default -> throw new IllegalArgumentException("there is no option " + option
-                            + "; there are --model, --data, --format, --json, --coverage");
-                }
-            }
-        }
-        if (files.isEmpty()) throw new IllegalArgumentException("name a file that holds a history: ./course check FILE… --model "
-                + "linearizable --data register");
+    private CheckFiles(JsonNode options) {
+        model = options.path("model").asText();
+        data = options.path("data").asText();
+        json = options.path("json").asBoolean();
+        String formatName = options.path("format").asText();
+        format = formatName.isEmpty() ? null : HistoryFormat.named(formatName);
         if (model.isEmpty()) throw new IllegalArgumentException("name the model, as in --model linearizable; there are "
                 + String.join(", ", Models.names()));
         Models.known(model, data);
     }
 
-    private int all() {
+    /** Takes the options as JSON, and then the files, of which there may be too many for one argument. */
+    public static void main(String[] args) throws JsonProcessingException {
+        try {
+            System.exit(new CheckFiles(JSON.readTree(args[0])).all(Stream.of(args).skip(1).map(Path::of).toList()));
+        } catch (IllegalArgumentException wrong) {
+            System.err.println("check: " + wrong.getMessage());
+            System.exit(WRONG_USE);
+        }
+    }
+
+    private int all(List<Path> files) {
         int worst = YES;
         for (Path file : files) {
             int code = one(file);
@@ -94,7 +73,6 @@ public final class CheckFiles {
         try {
             Recorded recorded = HistoryFile.recorded(file, format);
             History history = recorded.history();
-            if (coverage) System.err.print(file + ": " + history.coverage().text());
             String transactions = transactions(history, model);
             if (!transactions.isEmpty()) return refused(file, file + ": " + transactions);
             Checker checker;
