@@ -140,8 +140,9 @@ function effectsOf(cell, scope) {
 
 /**
  * A map from each cell to its `source`; the names that it `writes`; the variables that it `assigns`; the names that it `reads`, each with
- * the cell that wrote it last; and its `plan`: the cells that it needs, in their order, and then itself. A cell also needs its
- * `declarations`, if it has such a cell. That one lists the other's variables as its `ownVariables`, and needs no earlier ones of those names.
+ * the cell that wrote it last; and its `plan`: the cells that it needs, in their order, and then itself.
+ * A cell also needs its `declarations`, if it has such a cell. That one lists the other's variables as its `ownVariables`, and needs no
+ * earlier ones of those names.
  */
 export function analyze(cells) {
   const scope = new Scope(), found = new Map();
