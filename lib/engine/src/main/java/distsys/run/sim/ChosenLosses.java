@@ -9,25 +9,23 @@ import java.util.Set;
 /** The messages that are lost whatever the network does, because someone has picked them out. */
 sealed interface ChosenLosses {
 
-    /** @param keys those that the {@link Shrinker} has picked; null if it is not at work */
+    /**
+     * Null if there are none, which every message can tell quicker than a type.
+     *
+     * @param keys those that the {@link Shrinker} has picked; null if it is not at work
+     */
     static ChosenLosses of(List<Fault> faults, Set<Long> keys) {
         var sends = new HashSet<Long>();
         for (Fault fault : faults) {
             if (fault instanceof Fault.LostMessage lost) sends.add(lost.event());
         }
         if (keys != null) return new Shrinking(sends, keys, new ArrayList<>());
-        return sends.isEmpty() ? new None() : new Planned(sends);
+        return sends.isEmpty() ? null : new Planned(sends);
     }
 
     boolean include(Item message);
 
     default void delivered(Item message) {}
-
-    record None() implements ChosenLosses {
-        @Override public boolean include(Item message) {
-            return false;
-        }
-    }
 
     /** @param sends the numbers of their events */
     record Planned(Set<Long> sends) implements ChosenLosses {

@@ -32,6 +32,7 @@ final class Handlers {
     private final CurrentEvent event;
     private final Confinement confinement;
     private final NodeTable<?> nodes;
+    private final Node<?>[] ready;
     /** Null unless the debugger is replaying. */
     private final Tape tape;
     private final Failures failures;
@@ -47,6 +48,7 @@ final class Handlers {
         this.confinement = confinement;
         this.event = event;
         this.nodes = nodes;
+        this.ready = nodes.ready;
         this.tape = tape;
         this.failures = failures;
         this.observers = observers;
@@ -66,7 +68,7 @@ final class Handlers {
         if (tape != null) tape.begin(number);
         try {
             if (message == null) start(nodes.all[node]);
-            else Lifecycle.receive(nodes.ready[node], from, message);
+            else Lifecycle.receive(ready[node], from, message);
         } catch (Steps.Stopped stopped) {
             throw stopped;
         } catch (CrashedInside _) {
@@ -110,7 +112,7 @@ final class Handlers {
         failures.watchStaticsOf(node.node);
         if (tape != null) tape.meet(node.node.getClass());
         // Its constructor may have written to a slow disk.
-        if (node.busyUntil <= event.now) nodes.ready[node.index] = node.node;
+        if (node.busyUntil <= event.now) ready[node.index] = node.node;
         if (node.node instanceof Lifecycle.Stoppable) stoppable.add(node);
     }
 

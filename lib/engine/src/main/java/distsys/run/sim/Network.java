@@ -22,6 +22,7 @@ final class Network {
     private enum Speeds { EQUAL, UNEQUAL }
 
     final Links links;
+    /** Null if there are none. */
     final ChosenLosses chosenLosses;
     long sent;
     long delivered;
@@ -107,7 +108,7 @@ final class Network {
 
     /** Even a lost message is queued, so that its loss has the time at which it would arrive. */
     private void enqueue(Item item) {
-        if (chosenLosses.include(item)) item.way = Item.LOST;
+        if (chosenLosses != null && chosenLosses.include(item)) item.way = Item.LOST;
         queue.add(item);
     }
 
@@ -128,7 +129,7 @@ final class Network {
         }
         delivered++;
         if (item.open && hasChanged(item)) return Event.NONE;
-        chosenLosses.delivered(item);
+        if (chosenLosses != null) chosenLosses.delivered(item);
         long number = trace.record(Kind.DELIVER, to, item.sender, to, item.cause, item.said,
                 item.what);
         if (item.nth > 0) trace.recorder.duplicate(number, item.nth);

@@ -55,12 +55,12 @@ final class Observers<N extends Node<?>> {
     }
 
     boolean haveEndedTheRun() {
-        return areWatching() && (isOver.getAsBoolean() || supervisor.isOver());
+        return isOver.getAsBoolean() || supervisor.isOver();
     }
 
     /** The nodes stay as they are until this time, in nanoseconds. */
     void beforeEventAt(long time) {
-        if (areWatching()) supervisor.upTo(time - 1);
+        supervisor.upTo(time - 1);
     }
 
     void allHaveStarted(SimNode[] nodes) {

@@ -87,7 +87,7 @@ final class SimNode implements Context, Host {
     }
 
     @Override public NodeId anyPeer() {
-        Roster roster = simulation.nodes.roster;
+        Roster roster = simulation.roster;
         return roster.drawn(drawPeer(roster.members, index));
     }
 
@@ -131,7 +131,7 @@ final class SimNode implements Context, Host {
 
     private void transmit(NodeId to, Object msg) {
         Simulation<?> run = simulation;
-        int receiver = run.nodes.roster.index(to);
+        int receiver = run.roster.index(to);
         if (receiver == Simulation.NOBODY) {
             throw new IllegalArgumentException("there is no node " + to + " to send " + Canon.text(msg) + " to");
         }

@@ -46,6 +46,9 @@ public final class Simulation<N extends Node<?>> {
     /** Also the queue, if some fault picks out a single message; else null. */
     final Picks picks;
     final NodeTable<N> nodes;
+    /** These two are the table's, one step nearer: each message needs them. */
+    final Roster roster;
+    private final Node<?>[] ready;
     final TraceWriter trace;
     final Failures failures;
     final Observers<N> observers;
@@ -85,6 +88,8 @@ public final class Simulation<N extends Node<?>> {
         picks = order instanceof Schedule ? null : Picks.of(this, order);
         queue = picks == null ? order : picks;
         nodes = new NodeTable<>(ids, factories, members, id -> new SimNode(this, id));
+        roster = nodes.roster;
+        ready = nodes.ready;
         var links = new Links(settings, clients);
         trace = new TraceWriter(settings, nodes.ids, event);
         failures = new Failures(event, trace, nodes.all);
@@ -186,8 +191,11 @@ public final class Simulation<N extends Node<?>> {
         long most = settings.events();
         // One comparison per event stands for all that is seldom checked.
         long nextCheck = handled;
+        // Asked once: the compiler cannot know that no handler changes them.
+        boolean isWatched = observers.areWatching();
+        boolean prefetches = !nodes.fitsInCache();
         while (!failures.any()) {
-            if (observers.haveEndedTheRun()) return Ending.TIME;
+            if (isWatched && observers.haveEndedTheRun()) return Ending.TIME;
             if (queue.size() == 0) return Ending.QUIET;
             long next = queue.nextTime();
             if (next > until) return Ending.TIME;
@@ -197,9 +205,9 @@ public final class Simulation<N extends Node<?>> {
                 nextCheck = Math.min(most,
                         handled < POLL_MASK ? handled + 1 : (handled | POLL_MASK) + 1);
             }
-            observers.beforeEventAt(next);
+            if (isWatched) observers.beforeEventAt(next);
             event.now = next;
-            if (!nodes.fitsInCache()) nodes.prefetch(queue);
+            if (prefetches) nodes.prefetch(queue);
             dispatch(queue.remove());
         }
         return Ending.FAILURE;
@@ -207,13 +215,13 @@ public final class Simulation<N extends Node<?>> {
 
     private void dispatch(Item item) {
         if (item.cancelled || faults.putsOff(item)) return;
-        if (item.node != NOBODY && nodes.ready[item.node] == null && isPutBack(item)) return;
+        if (item.node != NOBODY && ready[item.node] == null && isPutBack(item)) return;
         handled++;
         event.enter(item.key);
         switch (item.kind) {
             case Item.DELIVER -> {
                 long number = network.arrive(item);
-                if (number != Event.NONE) handle(item, number, nodes.roster.id(item.sender));
+                if (number != Event.NONE) handle(item, number, roster.id(item.sender));
             }
             case Item.FIRE -> {
                 SimNode node = nodes.all[item.node];
