@@ -13,6 +13,7 @@ test('the keyboard steps both ways and asks the three questions', async ({ page 
     await expect(line(page, 'count < 0')).toContainText('3 < 0 is false');
     await expect(line(page, 'throw new')).toContainText('never ran');
     await expect(line(page, 'return total')).toContainText('returned 6');
+    await expect(page.locator('.ds-more')).toBeHidden();
   });
   const place = await box(button(page, 'Next line')), size = await box(page.locator('.ds-view'));
   await test.step('a field has its writes, its crash, and its value as of the line', async () => {
@@ -65,6 +66,30 @@ test('on a phone, a card and a message lead to their lines; a part does not spea
   await expectNoOverflow(page);
   await expectNoViolations(page.locator('.ds-view'));
 });
+
+for (const width of [1280, 900, 360]) {
+  test(`at ${width} px, a long message leaves room for fields, and a button shows the rest`,
+    async ({ page }) => {
+      await page.setViewportSize({ width, height: 800 });
+      await page.goto(pageUrl('debugger-wordy.html'));
+      const event = page.locator('.ds-event'), more = page.locator('.ds-more');
+      const fields = event.locator('.ds-fields .ds-chip');
+      for (const key of ['ArrowRight', 'ArrowRight']) await event.press(key);
+      await expect(event).toContainText('received "a long message');
+      await event.scrollIntoViewIfNeeded();
+      await expect(fields.first()).toHaveText('received: 0 → 1');
+      await expectSeen(fields.first());
+      await expect(more).toHaveText(/^\d more ↓$/);
+      await expectSeen(more);
+      await expect(async () => {
+        if (await more.textContent() !== 'Top ↑') await more.click();
+        expect(await more.textContent()).toBe('Top ↑');
+      }).toPass({ intervals: [50] });
+      await expectSeen(fields.last());
+      await more.click();
+      await expectSeen(fields.first());
+    });
+}
 
 test('calls without a run open at the last one', async ({ page }) => {
   await page.goto(pageUrl('debugger-calls.html'));

@@ -53,6 +53,21 @@ public final class DebuggerPages {
             """;
     private static final Supplier<Node<?>> ADDER = ProbedCode.of(SOURCE).nodes("Adder");
 
+    /** Its message is longer than the debugger is wide, and its fields need several rows. */
+    private static final String WORDY = """
+            public class Wordy extends Node<String> {
+                int received;
+                String first = "a".repeat(30), second = first, third = first, fourth = first;
+                String fifth = first, sixth = first, seventh = first, last = first;
+                protected void start() {
+                    if (id().index() == 0) broadcast("a long message ".repeat(12));
+                }
+                protected void receive(NodeId from, String message) {
+                    received++;
+                }
+            }
+            """;
+
     private DebuggerPages() {}
 
     /** A has B add 1, 2 and 3 twice, and B crashes in between. The second answer is lost because A is down, which is the violation. */
@@ -65,6 +80,8 @@ public final class DebuggerPages {
     public static void write(Path folder) throws IOException {
         Files.writeString(folder.resolve("debugger.html"), view().debug().page());
         Files.writeString(folder.resolve("debugger-part.html"), view().between(ms(19), ms(28)).debug().page());
+        Files.writeString(folder.resolve("debugger-wordy.html"),
+                cluster(2, ProbedCode.of(WORDY).nodes("Wordy")).run().debug().page());
         Replay calls = Replay.ofCalls(() -> {
             var adder = (IntUnaryOperator) ADDER.get();
             adder.applyAsInt(2);

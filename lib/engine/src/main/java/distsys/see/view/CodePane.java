@@ -9,7 +9,7 @@ import distsys.trace.Packed;
 public final class CodePane {
 
     /** At most this many bytes of an output are the script. */
-    static final int SCRIPT_BYTES = 21_500;
+    static final int SCRIPT_BYTES = 22_000;
     private static final String CSS = Sheet.resource("live/view.css") + Sheet.resource("code/code.css");
     private static final Scripts.Script SCRIPT = Scripts.script(CSS, parts("code/start"));
 

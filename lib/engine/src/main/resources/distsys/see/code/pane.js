@@ -15,6 +15,7 @@ function Pane(root, player) {
   const spoken = make("div", {"class": "ds-aloud", role: "status"});
   const showsAll = make("input", {type: "checkbox", ...OURS}), prints = button("", () => put(aboutPrints(tape)));
   const cause = button("Cause", () => visitPlace(causeOf(step)), {title: "Go back to the line that caused this step"});
+  const more = button("", scrollFields, {"class": "ds-more"});
   const full = button("Full screen", () => document.fullscreenElement ? document.exitFullscreen() : root.requestFullscreen());
   const [stepBack, stepOn] = stepper(byStep, noun, "←→"), [lineBack, lineOn] = stepper(byLine, "line", "↑↓");
   const sample = (kind, words) => chip({kind, parts: [words, "", ""]});
@@ -23,7 +24,7 @@ function Pane(root, player) {
       player && button("Hide code", () => player.showCode(false)))),
     part("div", ["grid", !player && "alone"], player && cluster, answer, part("div", "code",
       part("div", "steppers", part("div", "stepper", stepBack, stepCount, stepOn), part("div", "stepper", lineBack, lineCount, lineOn)),
-      part("div", "heading", head, part("div", "options", player && cause)), code,
+      part("div", "heading", head, part("div", "options", player && cause), more), code,
       part("div", "key", part("span", "order", make("b", {}, "1")), "order of the lines", sample("local", "variable"),
         sample("field", "field written"), player && sample("send", "message sent"), make("s", {}, "skipped")))), spoken);
 
@@ -120,6 +121,7 @@ function Pane(root, player) {
   function heading(fields) {
     const {kind, from, payload, cause: sent} = step.event ?? {}, {gap} = step;
     const what = chip({kind: "send", parts: [payload, "", ""]}, "cause", sent && (() => ask.message(sent, true)));
+    what.title = payload;
     const words = !player ? ["A call of ", make("b", {}, step.visits[0]?.line.method?.name ?? "your code")]
       : {deliver: ["received ", what, " from " + from], fire: ["handled its timer ", what], drop: ["never received ", what],
         start: "started", restart: "restarted"}[kind] ?? deedOf(step);
@@ -177,11 +179,38 @@ function Pane(root, player) {
     box.scrollTop = Math.min(top - margin, Math.max(box.scrollTop, top + inner.offsetHeight + margin - box.clientHeight));
   }
 
+  /** The heading has a fixed height, so that the code stays in place, and may hide fields. */
+  function fieldsBelow() {
+    const edge = head.getBoundingClientRect().bottom + 1;
+    return [...head.querySelectorAll(".ds-fields .ds-chip")]
+      .filter(field => field.getBoundingClientRect().bottom > edge);
+  }
+
+  function scrollFields() {
+    const [next] = fieldsBelow();
+    head.scrollTop = next ? next.offsetTop - 4 : 0;
+  }
+
+  /** Many browsers show no scroll bar until one scrolls, so a button says what is hidden. */
+  function labelMore() {
+    const count = fieldsBelow().length;
+    more.textContent = count ? count + " more ↓" : "Top ↑";
+  }
+
+  function offerMore() {
+    // The button takes room from the fields, which may all fit without it.
+    more.hidden = true;
+    more.hidden = !head.scrollTop && !fieldsBelow().length;
+    labelMore();
+  }
+
   function draw(isNewStep) {
     const focused = document.activeElement, owner = [head, code, answer].find(one => one !== focused && one.contains(focused));
     const lines = linesAt(step, cursor), fields = step.event?.kind === "drop" ? [] : fieldsAt(tape, step.node, step, cursor);
     const scrolled = answer.querySelector(".ds-hits")?.scrollTop ?? 0, count = step.passes.length;
     head.replaceChildren(...present(heading(fields)));
+    if (isNewStep) head.scrollTop = 0;
+    offerMore();
     code.replaceChildren(...listing(tape, step, lines, {showsAll: showsAll.checked, asked: question?.line, ask}));
     answer.replaceChildren(...present(question ? answered() : invitation(fields)));
     answer.classList.toggle("ds-open", Boolean(question));
@@ -203,6 +232,7 @@ function Pane(root, player) {
     code.cursor = cursor;
     const successor = [...owner?.querySelectorAll("[data-key]") ?? []].find(one => one.dataset.key === focused.dataset.key);
     (successor ?? owner)?.focus({preventScroll: true});
+    if (focused === more && more.hidden) head.focus({preventScroll: true});
     root.dispatchEvent(new CustomEvent("ds-lines",
       {bubbles: true, detail: {step: step.index, node: step.node, related: step.related, lines, fields}}));
   }
@@ -287,6 +317,8 @@ function Pane(root, player) {
   showsAll.addEventListener("change", () => tape && draw(true));
   root.addEventListener("fullscreenchange", () => { full.textContent = document.fullscreenElement ? "Exit full screen" : "Full screen"; });
   new ResizeObserver(() => reveal(code, code.querySelector(".ds-here"), code.clientHeight / 3)).observe(code);
+  new ResizeObserver(offerMore).observe(head);
+  head.addEventListener("scroll", labelMore);
   root.append(make("style", {}, CSS));
   return {open, wait, close, follow, choose, goToCall, goToStep: index => go(tape?.steps[index]),
     focus: () => lineOn.focus({preventScroll: true})};
