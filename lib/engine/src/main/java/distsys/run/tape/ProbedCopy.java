@@ -73,7 +73,8 @@ final class ProbedCopy {
         for (var handler : code.exceptionHandlers()) catches.add(handler.handler());
         List<CodeElement> elements = code.elementList();
         for (CodeElement element : elements) if (element instanceof Instruction instruction) instructions.add(instruction);
-        table.append(ProbeTable.METHOD).append(method.methodName().stringValue()).append(' ');
+        table.append(Probes.isStatic(method) ? ProbeTable.STATIC_METHOD : ProbeTable.METHOD)
+                .append(method.methodName().stringValue()).append(' ');
         if (!Probes.isConstructor(method)) enter();
         for (CodeElement element : elements) {
             if (element instanceof Instruction instruction) {

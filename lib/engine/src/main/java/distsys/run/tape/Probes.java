@@ -49,7 +49,9 @@ public final class Probes {
     private static final int HIDDEN = ClassFile.ACC_PRIVATE | ClassFile.ACC_SYNTHETIC;
     /** The bytes of a constructor that only counts a step and calls {@code super()}. */
     private static final int EMPTY_CONSTRUCTOR = 8;
-    private static final Set<String> SKIPPED = Set.of("<clinit>", "do_it$", "equals", "hashCode", "toString");
+    /** JShell puts a statement into {@code do_it$}, and a var's value into {@code do_itAux}. */
+    private static final Set<String> SKIPPED =
+            Set.of("<clinit>", "do_it$", "do_itAux", "equals", "hashCode", "toString");
     /** Widening a jump would need a new stack map frame, and computing frames would load classes. */
     private static final ClassFile FILES = ClassFile.of(ClassFile.StackMapsOption.DROP_STACK_MAPS,
             ClassFile.ShortJumpsOption.FAIL_ON_SHORT_JUMPS);

@@ -27,7 +27,7 @@ public record Recording(List<File> files, List<Handler> handlers, Coverage cover
      * A class or method of a cell, or a source file. Lines are counted from 1 within {@code text}.
      *
      * @param firstLine the number of its first line in its cell or file
-     * @param runnable  the lines that get a visit whenever they run in a handler, in ascending order
+     * @param runnable  the lines that have not run unless they have a visit, in ascending order
      */
     public record File(String name, String text, int firstLine, List<Method> methods, List<Integer> runnable) {}
 

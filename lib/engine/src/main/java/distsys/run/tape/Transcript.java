@@ -1,6 +1,5 @@
 package distsys.run.tape;
 
-import distsys.model.Node;
 import distsys.run.tape.Recording.Coverage;
 import distsys.run.tape.Recording.Handler;
 import distsys.run.tape.Recording.Note;
@@ -9,10 +8,8 @@ import distsys.run.tape.Recording.Visit;
 import distsys.trace.Event;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
 
 /** Turns a finished tape into a {@link Recording}. */
 final class Transcript {
@@ -22,12 +19,14 @@ final class Transcript {
     private record Entry(int index, int lines, Outline outline) {}
 
     private final Tape tape;
+    private final RunnableLines runnableLines;
     private final List<Recording.File> files = new ArrayList<>();
     private final Map<Source, Entry> entries = new HashMap<>();
     private final Map<Class<?>, Map<Integer, Outline.Match>> matches = new HashMap<>();
 
     private Transcript(Tape tape) {
         this.tape = tape;
+        runnableLines = new RunnableLines(tape);
     }
 
     static Recording of(Tape tape) {
@@ -50,24 +49,18 @@ final class Transcript {
 
     private Entry addFile(Source source) {
         Outline outline = Outline.of(source);
-        var runnable = new TreeSet<Integer>();
-        var unprobed = new HashSet<Integer>();
         tape.classes.forEach((type, probed) -> {
             if (!probed.sources().contains(source)) return;
             var table = new ProbeTable(probed.table());
-            // A project's other classes, such as its tests, also run outside the simulation, so "never ran" could be false there.
-            boolean mayRunOutside = source.name().endsWith(".java") && !Node.class.isAssignableFrom(type);
-            for (int line : table.lines) if (!mayRunOutside) runnable.add(line - source.linesAbove());
-            for (int line : table.unprobed) unprobed.add(line - source.linesAbove());
             Map<Integer, Outline.Match> byJump = matches.computeIfAbsent(type, _ -> new HashMap<>());
             for (ProbeTable.Method method : table.methods) {
                 for (Outline.Match match : outline.match(method, source.linesAbove())) byJump.put(match.jump().id(), match);
             }
         });
         int lines = (int) source.text().lines().count();
-        runnable.removeIf(line -> line < 1 || line > lines || unprobed.contains(line));
         List<Recording.Method> methods = List.copyOf(outline.methods);
-        files.add(new Recording.File(source.name(), source.text(), source.firstLine(), methods, List.copyOf(runnable)));
+        files.add(new Recording.File(source.name(), source.text(), source.firstLine(), methods,
+                runnableLines.of(source)));
         return new Entry(files.size() - 1, lines, outline);
     }
 
