@@ -31,11 +31,11 @@ final class ArchitectureFigure {
     private record Fault(int number, Tone tone, Point place) {}
 
     final Boxes boxes;
+    final List<Route> tears = new ArrayList<>();
     private final Playback run;
     private final Request request;
     private final Map<NodeId, Face> faces;
     private final List<Stage.Region> regions = new ArrayList<>();
-    private final List<Route> tears = new ArrayList<>();
     private final List<Name> names = new ArrayList<>();
     private final List<Fault> faults = new ArrayList<>();
     private final List<Bubble> bubbles = new ArrayList<>();
@@ -113,13 +113,14 @@ final class ArchitectureFigure {
             seats.put(node, new Stage.Seat(node, seat.x() - nodes.x(), y, null, 0, 0));
         });
         var stage = new Stage(nodes.width(), nodes.height(), nodes.height(), 0, seats, List.of());
+        List<Box> words = boxes.seats.values().stream().map(Boxes.Seat::words).toList();
         Stream.concat(request.partitions().stream(), run.members.extras.partitions().stream())
                 .forEach(cut -> {
                     List<Route> edges = Walls.shortEdges(stage, cut).stream()
                             .map(edge -> Route.straight(
                                     edge.x1() + nodes.x(), edge.y1() + nodes.y(),
                                     edge.x2() + nodes.x(), edge.y2() + nodes.y())).toList();
-                    tears.addAll(edges);
+                    edges.forEach(edge -> tears.addAll(Walls.clearParts(edge, words)));
                     name(request.wallName(cut), edges);
                 });
     }

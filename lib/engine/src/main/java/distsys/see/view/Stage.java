@@ -17,6 +17,8 @@ record Stage(int width, int height, int floor, int radius, Map<NodeId, Seat> sea
 
     /** A node with a smaller radius is a speck, without a body. */
     static final int LEAST_NAMED = 18;
+    /** How far a name reaches above its base line, and its whole height. */
+    private static final int ASCENT = 11, NAME_HEIGHT = 14;
     private static final int[] BENDS = {9, 24, -14, 42, -30, 62, -50, 85, -75};
 
     /** A node's middle, and the top left corner of its card, which is null if it has none. */
@@ -32,7 +34,25 @@ record Stage(int width, int height, int floor, int radius, Map<NodeId, Seat> sea
 
         void draw(Canvas canvas) {
             canvas.rectangle("region", box.x(), box.y(), box.width(), box.height(), 12);
-            canvas.text("axis", box.x() + 8, box.y() + box.height() - 7, Piece.SHEET.fit("axis", name, box.width() - 16));
+            canvas.text("axis", nameBox().x(), nameBox().y() + ASCENT, fittedName());
+        }
+
+        Box nameBox() {
+            return new Box(box.x() + 8, box.y() + box.height() - 7 - ASCENT,
+                    Piece.SHEET.width("axis", fittedName()), NAME_HEIGHT);
+        }
+
+        private String fittedName() {
+            return Piece.SHEET.fit("axis", name, box.width() - 16);
+        }
+    }
+
+    /** A node's name, and the middle of its base line. */
+    private record Name(String text, int x, int y) {
+
+        Box box() {
+            int width = Piece.SHEET.width("tag", text);
+            return new Box(x - width / 2, y - ASCENT, width, NAME_HEIGHT);
         }
     }
 
@@ -63,13 +83,25 @@ record Stage(int width, int height, int floor, int radius, Map<NodeId, Seat> sea
 
     /** Draws the names of the nodes whose cards are elsewhere, or that have none. */
     void draw(Canvas canvas) {
-        for (Seat seat : seats.values()) if (seat.card() == null || seat.cardY() >= floor) name(canvas, seat);
+        for (Name name : names()) canvas.text("tag", name.x(), name.y(), name.text());
     }
 
-    private void name(Canvas canvas, Seat seat) {
+    /** Where the names of nodes and regions are, apart from those on cards. */
+    List<Box> nameBoxes() {
+        return Stream.concat(names().stream().map(Name::box), regions.stream().map(Region::nameBox))
+                .toList();
+    }
+
+    private List<Name> names() {
+        if (2 * Math.PI * Math.min(width, floor) / 2 / seats.size() < 30) return List.of();
+        return seats.values().stream().filter(seat -> seat.card() == null || seat.cardY() >= floor)
+                .map(this::name).toList();
+    }
+
+    private Name name(Seat seat) {
         double dx = seat.x() - width / 2.0, dy = seat.y() - floor / 2.0, distance = StrictMath.hypot(dx, dy);
-        if (2 * Math.PI * Math.min(width, floor) / 2 / seats.size() < 30) return;
-        canvas.text("tag", Curve.round(seat.x() + dx / distance * (radius + 18)), Curve.round(seat.y() + dy / distance * (radius + 10)) + 4,
-                Piece.SHEET.fit("tag", seat.node().name(), 36));
+        return new Name(Piece.SHEET.fit("tag", seat.node().name(), 36),
+                Curve.round(seat.x() + dx / distance * (radius + 18)),
+                Curve.round(seat.y() + dy / distance * (radius + 10)) + 4);
     }
 }

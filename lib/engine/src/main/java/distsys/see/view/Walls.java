@@ -14,6 +14,9 @@ import java.util.Optional;
 /** Partitions as tears. A tear runs where the nearest node changes from one side to the other: along the edges of a Voronoi diagram. */
 final class Walls {
 
+    /** In pixels. A shorter remnant would look like a stray mark. */
+    private static final int SHORTEST_PART = 12;
+
     private Walls() {}
 
     /** Whether one of these partitions stops a message. */
@@ -21,15 +24,66 @@ final class Walls {
         return partitions.stream().anyMatch(partition -> partition.separates(from, to));
     }
 
-    /** The straight parts of one partition, in time cubic in the number of nodes. Nodes that are on neither side do not count. */
+    /**
+     * The straight parts of one partition, in time cubic in the number of nodes. Cards stand too
+     * close together for a tear to pass, so it ends where they begin. It also leaves gaps for names
+     * and for the nodes that are on neither side.
+     */
     static List<Route> edges(Stage stage, Sides sides) {
+        var cards = new ArrayList<Box>();
+        var gaps = new ArrayList<>(stage.nameBoxes());
+        for (Stage.Seat seat : stage.seats().values()) {
+            if (seat.card() != null) cards.add(seat.cardBox());
+            if (sides.sideOf(seat.node()) < 0) gaps.add(stage.disc(seat));
+        }
+        var middle = new Route.Point(stage.width() / 2, stage.floor() / 2);
+        Comparator<Route> byDistance = Comparator.comparingDouble(part -> part.distance(middle));
+        return wholeEdges(stage, sides).stream()
+                .flatMap(edge -> clearParts(edge, cards).stream().min(byDistance).stream())
+                .flatMap(edge -> clearParts(edge, gaps).stream()).toList();
+    }
+
+    /** The parts of an edge along which a tear touches none of these boxes. */
+    static List<Route> clearParts(Route edge, List<Box> boxes) {
+        var covered = new ArrayList<double[]>();
+        for (Box box : boxes) {
+            double[] range = inside(edge, box.grown(Cast.TEAR + 1, Cast.TEAR + 1));
+            if (range[0] < range[1]) covered.add(range);
+        }
+        if (covered.isEmpty()) return List.of(edge);
+        covered.sort(Comparator.comparingDouble(range -> range[0]));
+        covered.add(new double[] {1, 1});
+        var parts = new ArrayList<Route>();
+        double length = StrictMath.hypot(edge.x2() - edge.x1(), edge.y2() - edge.y1()), from = 0;
+        for (double[] range : covered) {
+            if ((range[0] - from) * length >= SHORTEST_PART) {
+                Route.Point start = edge.at(from), end = edge.at(range[0]);
+                parts.add(Route.straight(start.x(), start.y(), end.x(), end.y()));
+            }
+            from = Math.max(from, range[1]);
+        }
+        return parts;
+    }
+
+    /** The range of an edge, between 0 and 1, that lies in a box (Liang–Barsky clipping). */
+    private static double[] inside(Route edge, Box box) {
+        double[] range = {0, 1};
+        limit(range, edge.x1() - edge.x2(), edge.x1() - box.x());
+        limit(range, edge.x2() - edge.x1(), box.x() + box.width() - edge.x1());
+        limit(range, edge.y1() - edge.y2(), edge.y1() - box.y());
+        limit(range, edge.y2() - edge.y1(), box.y() + box.height() - edge.y1());
+        return range;
+    }
+
+    /** The edges up to the rim of the stage. Nodes that are on neither side do not count. */
+    private static List<Route> wholeEdges(Stage stage, Sides sides) {
         return edges(stage, sides, stage.seats().values().stream().filter(seat -> sides.sideOf(seat.node()) >= 0).toList());
     }
 
-    /** The same, but where possible the tear stops short of nodes that are on neither side, whose arrows it does not block. */
+    /** For a diagram. Where possible, the tear stops short of nodes that are on neither side, whose arrows it does not block. */
     static List<Route> shortEdges(Stage stage, Sides partition) {
         List<Route> edges = edges(stage, partition, List.copyOf(stage.seats().values()));
-        return edges.isEmpty() ? edges(stage, partition) : edges;
+        return edges.isEmpty() ? wholeEdges(stage, partition) : edges;
     }
 
     private static List<Route> edges(Stage stage, Sides sides, List<Stage.Seat> seats) {
