@@ -41,6 +41,11 @@ class CellsTest {
                 """);
         assertEquals("Cells$Leaf", NodeJar.build(lesson.toString(), place.resolve("node.jar"), ""));
 
+        Files.writeString(lesson, Files.readString(lesson).replace("abstract class", "class"));
+        var choice = assertThrows(IllegalArgumentException.class,
+                () -> NodeJar.build(lesson.toString(), place.resolve("node.jar"), ""));
+        assertTrue(choice.getMessage().endsWith("say which: Base, Leaf"), choice.getMessage());
+
         Files.writeString(lesson, "// %%\nimport distsys.algo.replica.*;\nclass MyStore extends RaftReplica {}");
         var refusal = assertThrows(IllegalArgumentException.class, () -> NodeJar.build(lesson.toString(), place.resolve("node.jar"), ""));
         assertTrue(refusal.getMessage().endsWith("serve runs labs 46 and 60 as processes"), refusal.getMessage());

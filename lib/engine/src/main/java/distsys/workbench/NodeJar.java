@@ -134,11 +134,8 @@ public final class NodeJar {
         return only(classes, Cells.AROUND + "$" + name, file);
     }
 
-    /** A notebook's only direct subclass of Node needs no name, even beside indirect ones: released commands rely on that. */
     private static String onlyNode(Cells cells, Path file) {
         List<String> nodes = cells.nodes();
-        List<String> direct = nodes.stream().filter(node -> cells.ancestry(node).get(1).equals("Node")).toList();
-        if (direct.size() == 1) return direct.getFirst();
         if (nodes.size() == 1) return nodes.getFirst();
         throw choice(nodes, file);
     }
