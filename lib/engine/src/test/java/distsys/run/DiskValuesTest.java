@@ -150,14 +150,13 @@ class DiskValuesTest {
         assertEquals("[2, 17] [2, 1]", copy.left() + " " + copy.right());
     }
 
-    /** Saved seeds depend on both orders. */
-    @Test void laterKeysOfAHashTableGoWhereTheyAlwaysWent() {
+    @Test void aHashTableIsCopiedAlikeAloneAndInARecord() {
         record Holder(Map<Integer, Integer> map) {}
         Map<Integer, Integer> alone = throughDisk(new HashMap<>(Map.of(2, 0)));
         Map<Integer, Integer> held = throughDisk(new Holder(new HashMap<>(Map.of(2, 0)))).map();
         alone.put(1, 0);
         held.put(1, 0);
-        assertEquals("[2, 1] [1, 2]", alone.keySet() + " " + held.keySet());
+        assertEquals("[1, 2] [1, 2]", alone.keySet() + " " + held.keySet());
     }
 
     @Test void aVeryLongChainIsRefused() {

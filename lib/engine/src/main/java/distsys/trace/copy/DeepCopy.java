@@ -106,9 +106,7 @@ public final class DeepCopy {
     }
 
     private Object copyAll(Object value) {
-        // Saved seeds rely on a disk returning these two in insertion order.
-        Object copy = value.getClass() == HashSet.class ? collection((Set<?>) value, new LinkedHashSet<>())
-                : value.getClass() == HashMap.class ? map((Map<?, ?>) value, new LinkedHashMap<>()) : copy(value);
+        Object copy = copy(value);
         for (Object next = unfinished.poll(); next != null; next = unfinished.poll()) copyFields(next, copies.get(next));
         if (sharesChangingOrder) {
             // Unless its collection is the only mutable part, the comparator may be reading the original of another.
@@ -312,10 +310,7 @@ public final class DeepCopy {
             if (areSame(original, elements)) return original;
             return original instanceof Set ? Set.copyOf(elements) : elements.stream().toList();         // toList() allows null
         }
-        return collection(original, JdkValues.emptyLike(original));
-    }
-
-    private Object collection(Collection<?> original, Collection<Object> copy) {
+        Collection<Object> copy = JdkValues.emptyLike(original);
         begin(original, copy);
         List<Object> elements = copiesOf(original);
         copy.addAll(Ordering.isStack(original) ? elements.reversed() : elements);
@@ -326,11 +321,8 @@ public final class DeepCopy {
     }
 
     private Object map(Map<?, ?> original) {
-        return map(original, JdkValues.isImmutableCollection(original) ? new HashMap<>() : JdkValues.emptyLike(original));
-    }
-
-    private Object map(Map<?, ?> original, Map<Object, Object> copy) {
         boolean isImmutable = JdkValues.isImmutableCollection(original);
+        Map<Object, Object> copy = isImmutable ? new HashMap<>() : JdkValues.emptyLike(original);
         if (!isImmutable) begin(original, copy);
         List<Object> keys = copiesOf(original.keySet());
         List<Object> values = copiesOf(original.values());
