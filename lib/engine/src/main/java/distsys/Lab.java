@@ -11,7 +11,6 @@ import distsys.judge.check.txn.Model;
 import distsys.judge.grade.Grader;
 import distsys.judge.grade.Report;
 import distsys.judge.grade.Verdict;
-import distsys.model.CourseCommand;
 import distsys.model.Node;
 import distsys.progress.Progress;
 import distsys.results.HistoryPicture;
@@ -54,7 +53,7 @@ public final class Lab {
 
     private Lab() {}
 
-    /** The library's version; a lesson states the one it was written for. */
+    /** The library's version. */
     public static final String VERSION = "0.1";
 
     /** A cluster of {@code n} nodes, each made by {@code factory}: {@code cluster(3, Chatter::new)}. */
@@ -351,27 +350,13 @@ public final class Lab {
     }
 
     /**
-     * The first cell of every lesson: says if the library is too old for it. A notebook that was saved with an older version runs.
+     * The first cell of every lesson: tells your progress which lesson you are in.
      *
      * @param lesson  its name, such as {@code 15-time-and-clocks}
-     * @param version of the library it was written for
+     * @param version ignored
      */
     public static String lesson(String lesson, String version) {
-        if (isNewer(version, VERSION)) {
-            throw new IllegalStateException("lesson " + lesson + " was written for version " + version + " of the library; this is " + VERSION + ". "
-                    + "Run " + CourseCommand.of("setup") + " to build the newer library.");
-        }
         Progress.here().lesson(lesson);
         return lesson + ", library " + VERSION + ", ready";
-    }
-
-    /** Whether the first version comes after the second; 0.10 comes after 0.9. */
-    static boolean isNewer(String version, String other) {
-        return Arrays.compare(numbers(version), numbers(other)) > 0;
-    }
-
-    /** Without the zeros at the end: 1.0 is 1. */
-    private static int[] numbers(String version) {
-        return Arrays.stream(version.replaceAll("(?:\\.0+)+$", "").split("\\D+")).filter(part -> !part.isEmpty()).mapToInt(Integer::parseInt).toArray();
     }
 }
