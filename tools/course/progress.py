@@ -1,7 +1,4 @@
-"""./course progress: prints what desk/progress.py finds. `progress()` in a cell shows what `--json` says.
-
-This file must keep its path: released kernels recognize the course's folder by it (distsys.desk.CourseProgress).
-"""
+"""./course progress: prints what desk/progress.py finds. `progress()` in a cell shows what `--json` says."""
 
 import argparse
 import json

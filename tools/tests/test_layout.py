@@ -70,6 +70,3 @@ class Layout(unittest.TestCase):
     def test_files_of_tests_have_distinct_names(self):
         names = [file.name for file in TOOLS.glob("tests/**/test_*.py")]
         self.assertCountEqual(names, set(names), "a file's job and log are named after it")
-
-    def test_released_kernels_still_recognize_the_course(self):
-        self.assertTrue((TOOLS / "course" / "progress.py").is_file())

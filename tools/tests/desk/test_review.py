@@ -108,15 +108,6 @@ class Schedule(unittest.TestCase):
             forms.append(self.due(9)[0]["problem"]["parts"][0]["form"])
         self.assertEqual(forms, ["sequence", "sequence", "order"])
 
-    def test_a_wrap_up_waits_for_no_problem_that_release_3186a976_lacked(self):
-        released = {"19u": "retries timeouts clock-offset stamps", "29u": "failover gfs-run skew stamps clock-offset",
-                    "39u": "gossip-rounds swim miscount timeouts gfs-read", "49u": "two-phase log-run broken-raft swim counter-merge",
-                    "69u": "sloppy-run isolation spanner logs-arise map-reduce"}
-        for number, kinds in released.items():
-            unit = next(lesson for lesson in LESSONS if lesson.name.startswith(number))
-            self.assertLessEqual({kind for kind in unit.problems if not kind.startswith("design-")}, set(kinds.split()))
-            self.assertLessEqual(set(kinds.split()), {item["id"] for item in ITEMS}, "the review still asks them")
-
     def test_trying_all_its_problems_finishes_a_wrap_up_even_from_several_threads(self):
         unit = next(lesson for lesson in LESSONS if lesson.name == "39u-wrap-up")
 

@@ -81,7 +81,7 @@ public final class CourseProgress {
             Path library = Path.of(CourseProgress.class.getProtectionDomain().getCodeSource().getLocation().toURI());
             for (Path from : List.of(library, desk)) {
                 for (Path at = from; at != null; at = at.getParent()) {
-                    if (Files.exists(at.resolve("tools/course/progress.py"))) return at.resolve("course");
+                    if (Files.isDirectory(at.resolve("tools/course"))) return at.resolve("course");
                 }
             }
         } catch (URISyntaxException e) {
