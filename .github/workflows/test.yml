@@ -26,7 +26,7 @@ jobs:
       matrix:
         part: >-
           ${{ fromJSON((github.event_name == 'pull_request' || github.event_name == 'push') && '["all"]'
-          || '["lint", "library", "tools", "assignments", "lessons", "grading", "wild", "browser", "solutions"]') }}
+          || '["lint", "library", "tools", "assignments", "lessons", "grading", "wild", "browser", "solutions", "release"]') }}
     name: ${{ matrix.part == 'all' && 'test' || matrix.part }}
     runs-on: ubuntu-latest
     # 360 is the most that a hosted runner allows.
@@ -76,6 +76,8 @@ jobs:
             "$PORCUPINE/4830e49e285e6f8b42d2686766dee4ad58949b64/test_data/kv/{c01,c10}-{ok,bad}.txt" \
             --output "$RUNNER_TEMP/histories/kv/#1-#2.txt"
           echo "DISTSYS_HISTORIES=$RUNNER_TEMP/histories" >> "$GITHUB_ENV"
+      - if: matrix.part == 'release'
+        run: git fetch --depth=1 origin "$(cat tools/last-release.txt)"
       - if: matrix.part != 'all'
         run: bash .ci/run --fresh --part ${{ matrix.part }}
       - if: always()

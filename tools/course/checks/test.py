@@ -20,12 +20,12 @@ from ..base.steps import write_atomically
 from ..content import lessons
 from ..content.contents import GRADED
 from ..install import library
-from . import browser, budget, compiled_tests, library_tests, test_parts
+from . import browser, budget, compiled_tests, last_release, library_tests, test_parts
 from .test_parts import COMPILED, KERNEL
 
 USUAL = ("lint", "library", "tools", "assignments", "lessons")
 ALL = (*USUAL, "grading", "wild", "browser")
-PARTS = (*ALL, "solutions")
+PARTS = (*ALL, "solutions", "release")
 TIMES = LOGS / "times.txt"
 
 
@@ -83,7 +83,7 @@ def of_everything(everything: bool, full: bool, parts: Sequence[str] = PARTS) ->
     chosen = [*java[:1], *browser.jobs(COMPILED, KERNEL, full), test_parts.lint_job(only_changed=not everything),
               test_parts.generated_job(everything), *test_parts.lesson_jobs(lessons.all_lessons()[:None if everything else 1]), *java[1:],
               *test_parts.solution_jobs(lessons.all_lessons()), test_parts.varying_job(lessons.all_lessons()),
-              *test_parts.recording_jobs(lessons.all_lessons()),
+              *test_parts.recording_jobs(lessons.all_lessons()), *last_release.jobs(),
               *test_parts.tool_jobs("full" if full else "ci" if everything else "quick")]
     return [job for job in chosen if job.part in parts]
 
