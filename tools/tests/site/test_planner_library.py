@@ -21,7 +21,7 @@ READ_ONLY = {
     "Exploration": """
         always alwaysPossibly budget client clock cluster commands crashes crashesBetween crashing cuts debug depth
         duplicates duplicating eventually failure fifo finding generated hasError hasViolation holds html ignoring
-        isExhaustive losses monitor names necessity noOps orThrow orders play pointOfNoReturn profile raising replay restarts
+        isExhaustive losses monitor names necessity noOps orThrow orders play profile raising replay restarts
         run sample settling sometimes spaceTime states symmetric text threads timeouts timersInOrder touch trace valence
         verdict view with within""",
     "Options": """

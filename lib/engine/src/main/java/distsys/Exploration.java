@@ -14,7 +14,6 @@ import distsys.run.explore.Explorer;
 import distsys.run.explore.Finding;
 import distsys.run.explore.Monitor;
 import distsys.run.explore.Network;
-import distsys.run.explore.NoReturn;
 import distsys.run.explore.Program;
 import distsys.run.explore.Scope;
 import distsys.run.explore.State;
@@ -683,21 +682,6 @@ public final class Exploration<N extends Node<?>> implements Shown {
     public StateSpace<N> space() {
         requireNoError();
         return explored().space();
-    }
-
-    /**
-     * On the shortest run to a state in which an {@code always} claim does not hold: the step after which nothing could avoid that any
-     * more, for faults need not happen. Every state is explored for it, beyond the first violation.
-     */
-    public NoReturn pointOfNoReturn(String claim) {
-        Claim<N> meant = program.claims().stream().filter(c -> c.name().equals(claim) && c.kind() == Claim.Kind.ALWAYS).findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("nothing was claimed with always(\"" + claim + "\", …)"));
-        Exploration<N> all = set(program.withClaims(List.of()));
-        if (!all.hasError() && all.explored().space().leavesOut()) all = all.noOps();
-        if (!all.isExhaustive()) throw new IllegalStateException("whether something can still be avoided is known only if every state is: " + all.explored().stopped());
-        NoReturn found = all.space().noReturn(meant);
-        if (found == null) throw new IllegalStateException("“" + claim + "” holds in every state: there is nothing to avoid");
-        return found;
     }
 
     /**

@@ -78,14 +78,6 @@ class ExplorationTest {
         assertEquals(found.trace("agreement").events(), run.events());
     }
 
-    @Test @DisplayName("says after which step a violation could not be avoided any more")
-    void noReturn() {
-        var lost = explore(1, Store::new).with(2, () -> new Adder(1)).always("two in the end", s -> !s.messages().isEmpty() || Store.in(s.nodes()).value() == 2);
-        var point = lost.pointOfNoReturn("two in the end");
-        assertEquals(8, point.steps());
-        assertEquals("after 2 steps: n0 receives Read from n2; 16 of 37", "after " + point.after() + " steps: " + point.step() + "; " + point.lost() + " of " + lost.states());
-    }
-
     @Test @DisplayName("has a default budget that fits the heap")
     void fits() {
         assertEquals(500_000, Scope.fitting(205L << 20));

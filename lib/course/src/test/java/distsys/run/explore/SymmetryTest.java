@@ -129,7 +129,7 @@ class SymmetryTest {
             assertEquals(some.trace("not one aborted and three prepared").events(), some.replay("not one aborted and three prepared").events());
         }
 
-        @Test @DisplayName("is a real one for sometimes, for alwaysPossibly and at a point of no return")
+        @Test @DisplayName("is a real one for sometimes and for alwaysPossibly")
         void kinds() {
             var all = explore(3, Candidate::new).sometimes("two have asked", s -> s.nodes().stream().filter(c -> !c.votes.isEmpty()).count() == 2)
                     .alwaysPossibly("one wins", s -> s.nodes().stream().anyMatch(c -> c.won));
@@ -137,9 +137,6 @@ class SymmetryTest {
             assertEquals(all.trace("two have asked").events(), some.replay("two have asked").events());
             assertFalse(some.holds("one wins"));
             assertEquals(all.trace("one wins").events(), some.replay("one wins").events());
-            var split = explore(3, Candidate::new).always("no split vote", s -> s.nodes().stream().filter(c -> c.votedFor != null).map(c -> c.votedFor).distinct().count() < 3);
-            assertEquals(split.pointOfNoReturn("no split vote").after(), split.symmetric().pointOfNoReturn("no split vote").after());
-            assertEquals(split.pointOfNoReturn("no split vote").trace().events(), split.symmetric().pointOfNoReturn("no split vote").trace().events());
         }
     }
 
@@ -239,14 +236,12 @@ class SymmetryTest {
             assertTrue(e.symmetric(Wanting.class).alwaysPossibly("one wins", s -> won(s, 1) || won(s, 2) || won(s, 3)).holds("one wins"));
         }
 
-        @Test @DisplayName("a valence and a point of no return that name a node")
+        @Test @DisplayName("a valence that names a node")
         void analyses() {
             var e = explore(1, Granting::new).with(3, Wanting::new);
             String valence = assertThrows(IllegalStateException.class, () -> e.symmetric(Wanting.class).valence(s -> ((Granting) s.node(0)).given)).getMessage();
             assertTrue(valence.matches("valence\\(…\\) names a node: n\\d is decided in a state and n\\d is decided with n\\d and n\\d exchanged; .*"), valence);
             assertEquals(e.valence(s -> ((Granting) s.node(0)).given == null ? null : "given").decisions(), e.symmetric(Wanting.class).valence(s -> ((Granting) s.node(0)).given == null ? null : "given").decisions());
-            String point = assertThrows(IllegalStateException.class, () -> e.symmetric(Wanting.class).always("n1 loses", s -> !won(s, 1)).pointOfNoReturn("n1 loses")).getMessage();
-            assertTrue(point.startsWith("“n1 loses” names a node: it "), point);
             assertEquals("folded(…) and symmetric(…) both take states for one another: explore without symmetric(…)",
                     assertThrows(IllegalStateException.class, () -> e.symmetric(Wanting.class).space().folded(s -> 0, s -> true)).getMessage());
         }

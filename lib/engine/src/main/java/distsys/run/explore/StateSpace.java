@@ -276,11 +276,6 @@ public final class StateSpace<N extends Node<?>> {
         return standsFor != null ? whole.isCut(standsFor[state]) : state >= expanded() || outside.get(position(state));
     }
 
-    /** Whether the exploration went on from every state. */
-    boolean isWhole() {
-        return standsFor == null && expanded() == size && outside.isEmpty();
-    }
-
     /**
      * Whether a step is more than a fault, a client's whim or a clock that goes on: if it can be taken for ever, it is taken. Messages arrive, be it at
      * a crashed node, where they are lost, and timers fire.
@@ -319,41 +314,6 @@ public final class StateSpace<N extends Node<?>> {
     /** How many states were gone on from, by level. */
     private int expanded() {
         return expandedLevels == 0 ? 0 : levelEnds[expandedLevels - 1];
-    }
-
-    /**
-     * Where something bad could last have been avoided; null if it cannot be reached.
-     *
-     * @throws IllegalStateException if the exploration did not go on from every state, or left out steps by which it may be avoided
-     */
-    public NoReturn noReturn(Predicate<? super State<N>> bad) {
-        mustBeWhole();
-        Predicate<State<N>> asked = Asked.test("noReturn(…)", bad);
-        mustBeAlike("noReturn(…)", asked::test, is -> is ? "it is bad" : "it is not bad");
-        return located(() -> NoReturn.of(this, asked));
-    }
-
-    /** Where a claim could last have been kept; null if it holds in every state. */
-    public NoReturn noReturn(Claim<N> claim) {
-        mustBeWhole();
-        Predicate<State<N>> asked = Asked.test("the property “" + claim.name() + "”", claim.holds());
-        mustBeAlike("“" + claim.name() + "”", asked::test, holds -> holds ? "it holds" : "it does not hold");
-        return located(() -> NoReturn.of(this, s -> !asked.test(s)));
-    }
-
-    /** Whether somewhere only the scope's number of timers keeps one from firing. */
-    private boolean lacksTimeouts() {
-        if (model.scope.timeouts() == Scope.ANY) return false;
-        State<N> view = view();
-        for (int s = 0; s < size; s++) if (look(view, s).lacksTimeouts()) return true;
-        return false;
-    }
-
-    private void mustBeWhole() {
-        if (!isWhole()) throw new IllegalStateException("whether something can still be avoided is known only if every state is, each for itself");
-        if (lacksTimeouts()) throw new IllegalStateException("timers are left that may not fire in this scope, and what they would do is not known: explore without timeouts(" + model.scope.timeouts() + ")");
-        if (model.scope.network() == Network.DUPLICATING) throw new IllegalStateException("with duplicating() a message may arrive again or not, and whether it has arrived is not known: explore with duplicates(n)");
-        if (leavesOut()) throw new IllegalStateException("a message that changes nothing where it arrives was left on its way here, and to take it in may avoid something: explore with noOps()");
     }
 
     /** @throws IllegalStateException if nodes were taken for interchangeable and {@code question} names one of them */

@@ -89,12 +89,6 @@ class TruthTest {
             assertEquals("a run ends after 0 steps without it: what must still happen changes nothing", why(ping, "answered"));
         }
 
-        @Test @DisplayName("a crash that may be is no point of no return")
-        void avoidable() {
-            var ping = explore(2, Ping::new).crashes(1).crashesBetween().always("all up", s -> s.isUp(0) && s.isUp(1));
-            assertEquals(1, ping.pointOfNoReturn("all up").after());
-        }
-
         @Test @DisplayName("the shortest counterexample has none that it does not need")
         void superfluous() {
             var mute = explore(2, Mute::new).crashes(1).eventually("t", s -> IntStream.range(0, 2).allMatch(i -> !s.isUp(i) || s.node(i).decided != null));
@@ -137,13 +131,6 @@ class TruthTest {
         @Test @DisplayName("that excludes nothing changes nothing")
         void everything() {
             assertTrue(explore(2, Ping::new).within(s -> true).isExhaustive());
-        }
-
-        @Test @DisplayName("leaves open what can still be avoided")
-        void noReturn() {
-            var found = counts().always("n<3", s -> s.node(0).n < 3);
-            assertTrue(assertThrows(IllegalStateException.class, () -> found.pointOfNoReturn("n<3")).getMessage().contains("states outside within(…) were not gone on from"));
-            assertThrows(IllegalStateException.class, () -> counts().space().noReturn(s -> s.node(0).n == 3));
         }
     }
 
@@ -334,13 +321,6 @@ class TruthTest {
             assertTrue(found.text().contains("what would change nothing may come too early"), found.text());
             assertEquals(Verdict.FAILS, verdict(explore(2, Door::new).alwaysPossibly("can enter", s -> s.node(1).entered), "can enter"));
             assertFalse(cluster(2, Door::new).latency(constant(ms(1))).run(seconds(1)).node(1).entered);
-        }
-
-        @Test @DisplayName("it may be what avoids something")
-        void avoids() {
-            var door = explore(2, Door::new).always("nobody enters", s -> !s.node(1).entered);
-            assertEquals(1, door.pointOfNoReturn("nobody enters").after());
-            assertTrue(assertThrows(IllegalStateException.class, () -> explore(2, Door::new).space().noReturn(s -> s.node(1).entered)).getMessage().endsWith("explore with noOps()"));
         }
 
         @Test @DisplayName("claims about what is on its way see it arrive")
@@ -604,7 +584,6 @@ class TruthTest {
                 why(twice.eventually("twice", s -> s.node(1).n == 2), "twice"));
         assertEquals(Verdict.HOLDS, verdict(twice.eventually("at most twice", s -> s.node(1).n <= 2), "at most twice"));
         assertEquals(Verdict.FAILS, verdict(explore(2, Twice::new).duplicates(1).eventually("twice", s -> s.node(1).n == 2), "twice"));
-        assertTrue(assertThrows(IllegalStateException.class, () -> twice.always("less", s -> s.node(1).n < 2).pointOfNoReturn("less")).getMessage().endsWith("explore with duplicates(n)"));
     }
 
     /** Waits until its clock shows 4 ms. */
@@ -641,27 +620,8 @@ class TruthTest {
         }
     }
 
-    /** One has a message on its way, the other a timer that only sets itself again. */
-    static final class Beating extends Node<String> {
-        boolean bad;
-
-        @Override protected void start() {
-            if (id().index() == 0) send(peers().getFirst(), "m");
-            else after(ms(1), "t");
-        }
-
-        @Override protected void receive(NodeId from, String msg) {
-            if (msg.equals("t")) after(ms(1), "t");
-            else bad = true;
-        }
-    }
-
-    @Test @DisplayName("Neither the number of timers nor a timer that only sets itself again lets anything be avoided")
-    void avoided() {
-        var chain = explore(2, Chain::new).always("good", s -> !s.node(0).bad && !s.node(1).bad);
-        assertEquals(0, chain.pointOfNoReturn("good").after());
-        assertTrue(assertThrows(IllegalStateException.class, () -> chain.timeouts(2).pointOfNoReturn("good")).getMessage().endsWith("explore without timeouts(2)"));
-        assertEquals(0, explore(2, Beating::new).noOps().always("good", s -> !s.node(1).bad).pointOfNoReturn("good").after());
+    @Test @DisplayName("A valence stays open if the number of timers keeps one from firing")
+    void valenceWithTimersLeft() {
         var valence = explore(1, Chain::new).timeouts(1).valence(s -> s.node(0).bad ? "bad" : null);
         assertEquals(Map.of("{} or more", 2), valence.counts());
     }
