@@ -25,7 +25,7 @@ READ_ONLY = {
         run sample settling sometimes spaceTime states symmetric text threads timeouts timersInOrder touch trace valence
         verdict view with within""",
     "Options": """
-        batching buddy capacity checkQuorum confirmations conflictHints decimal exchange finalDeath gossip gossipNodes
+        batching buddy capacity checkQuorum conflictHints decimal exchange finalDeath gossip gossipNodes
         gossipToTheDead health heartbeat helpers lambda longest longestElectionTimeout members noOp numbers period
         preVote reads reconnect roundRobin servers shortestElectionTimeout singleServerChanges snapshotEvery suspicion
         timeout together withBatching withBuddy withCapacity withCheckQuorum withConfirmations withConflictHints
@@ -34,7 +34,7 @@ READ_ONLY = {
         withReconnect withRoundRobin withServers withSingleServerChanges withSnapshotEvery withSuspicion withTimeout
         withTogether""",
     "Overlay": """
-        complete degree edges grid hops line links messages messagesWithEcho name neighbours places size star topology
+        complete degree edges grid hops line links messages name neighbours places size star topology
         tree worstHops""",
     "Run": """
         asCell beliefs busy causality crashing crashingAfter crashingBefore debug delaying delivered digest duplicating

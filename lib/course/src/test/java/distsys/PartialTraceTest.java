@@ -16,7 +16,6 @@ import distsys.algo.consensus.Decisions;
 import distsys.algo.detect.Arrivals;
 import distsys.algo.failure.View;
 import distsys.algo.hunt.Stay;
-import distsys.algo.log.Done;
 import distsys.algo.store.Asked;
 import distsys.model.Node;
 import distsys.model.NodeId;
@@ -91,7 +90,7 @@ class PartialTraceTest {
                 r -> Spread.of(r.trace(), 3).share(7, ms(100)), r -> MutualExclusion.owners(r.trace()),
                 r -> MutualExclusion.violation(r.trace()), r -> MutualExclusion.unserved(r.trace()), r -> Stamps.inversions(r.trace()),
                 r -> Decisions.of(r.trace()), r -> Arrivals.of(r.trace()), r -> View.of(r.trace(), FIRST), r -> Stay.in(r.trace()),
-                r -> Stay.waiting(r.trace()), r -> Done.in(r.trace()), r -> Asked.of(r.trace()));
+                r -> Stay.waiting(r.trace()), r -> Asked.of(r.trace()));
         int total = (int) CUT.trace().total();
         Run<Talker> advised = TALKERS.keeping(total).run();
         for (var question : questions) {
@@ -108,7 +107,7 @@ class PartialTraceTest {
 
     @Test @DisplayName("answers what its beginning settles")
     void answers() {
-        List<Function<Trace, Object>> questions = List.of(t -> t.state(FIRST, 39), t -> t.lastBy(ms(6).toNanos()), Decisions::deliveries,
+        List<Function<Trace, Object>> questions = List.of(t -> t.state(FIRST, 39), t -> t.lastBy(ms(6).toNanos()),
                 t -> Spread.of(t, 2).everywhere(7), t -> Spread.of(t, 2).share(7, ms(100)),
                 t -> Divergence.of(t, TALKERS.latency(constant(ms(6))).run().trace()).place());
         for (var question : questions) assertEquals(question.apply(WHOLE.trace()), question.apply(CUT.trace()));

@@ -9,7 +9,6 @@
  * <tr><td>{@link distsys.algo.bigtable.Version}</td><td>what a key was from some time on; without a value, it was deleted</td></tr>
  * <tr><td>{@link distsys.algo.bigtable.Tablet}</td><td>a server of one tablet, but for how it stores; its power
  *     may fail at any point</td></tr>
- * <tr><td>{@link distsys.algo.bigtable.Bloom}</td><td>says of most keys that a file does not have them, without a look at it</td></tr>
  * </table>
  *
  * <p>Paper: Chang, Dean, Ghemawat, Hsieh, Wallach, Burrows, Chandra, Fikes and Gruber, "Bigtable: A Distributed Storage System for

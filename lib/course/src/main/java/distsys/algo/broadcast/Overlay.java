@@ -174,14 +174,6 @@ public final class Overlay {
     }
 
     /**
-     * Messages of one broadcast if each node tells all its neighbours when it hears of a value first: 2|E|, for every link is used once
-     * from each end.
-     */
-    public int messagesWithEcho() {
-        return 2 * links();
-    }
-
-    /**
      * The same if nobody tells the one he has it from: 2|E| − (n − 1), for every node but the first saves one. It depends on no delay:
      * whichever neighbour is first, one is spared.
      */

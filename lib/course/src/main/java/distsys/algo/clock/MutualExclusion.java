@@ -41,18 +41,6 @@ public final class MutualExclusion {
         return null;
     }
 
-    /** Requests, arrivals and entries up to the moment at which two are inside; -1 if that never happens. */
-    public static int stepsToViolation(Trace trace) {
-        Event end = violation(trace);
-        if (end == null) return -1;
-        int steps = 0;
-        for (Event e : trace.events()) {
-            if (e.seq() > end.seq()) break;
-            if (e.kind() == Kind.DELIVER || is(e, "request") || is(e, "enter")) steps++;
-        }
-        return steps;
-    }
-
     /** The wishes, in the order in which they were made. */
     public static List<Grant> grants(Trace trace) {
         var open = new HashMap<NodeId, Integer>();

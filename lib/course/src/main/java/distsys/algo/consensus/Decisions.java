@@ -6,7 +6,6 @@ import distsys.trace.LogLine;
 import distsys.trace.Trace;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /** When a run came to its decisions. */
@@ -19,17 +18,6 @@ public final class Decisions {
         var all = new ArrayList<Event>();
         for (Event e : trace.ofKind(Kind.LOG)) if (LogLine.of(e).text().startsWith("decides ")) all.add(e);
         return all;
-    }
-
-    /** How many messages had arrived, anywhere, when the first process decided; empty if none did. */
-    public static OptionalInt deliveries(Trace trace) {
-        List<Event> decisions = of(trace.asFarAsKept());
-        if (decisions.isEmpty()) {
-            trace.requireAll("whether a process decided");
-            return OptionalInt.empty();
-        }
-        long first = decisions.getFirst().seq();
-        return OptionalInt.of((int) trace.keptOfKind(Kind.DELIVER).stream().filter(e -> e.seq() < first).count());
     }
 
     /** When the last of {@code processes} decided, in nanoseconds; empty if not all did. */

@@ -23,11 +23,6 @@ public final class Asker extends Node<Object> {
     private final List<Integer> attempts = new ArrayList<>();
     private int answered = 0;
 
-    /** Calls {@code calls} times. */
-    public Asker(int calls, Duration patience) {
-        this(greetings(calls), patience);
-    }
-
     /**
      * Makes a call for each of these.
      *
@@ -36,11 +31,6 @@ public final class Asker extends Node<Object> {
     public Asker(List<?> says, Duration patience) {
         this.says = Collections.unmodifiableList(new ArrayList<>(says));       // null is an echo, too
         this.patience = patience;
-    }
-
-    private static List<String> greetings(int calls) {
-        if (calls < 1) throw new IllegalArgumentException("an asker makes at least one call, not " + calls);
-        return Collections.nCopies(calls, "hi");
     }
 
     @Override protected void start() {
@@ -81,10 +71,5 @@ public final class Asker extends Node<Object> {
     /** By call: how often it was sent. */
     public List<Integer> attempts() {
         return List.copyOf(attempts);
-    }
-
-    /** The last asker among these nodes. */
-    public static Asker in(List<? extends Node<?>> nodes) {
-        return (Asker) nodes.getLast();
     }
 }

@@ -32,11 +32,6 @@ public final class Buyer extends Node<Object> {
         return new TreeMap<>(bought);
     }
 
-    /** Whether all its orders have come to an end. */
-    public boolean isContent() {
-        return number > orders;
-    }
-
     private String order() {
         return id() + "-" + number;
     }

@@ -27,8 +27,6 @@ public final class Rumour extends Node<Rumour.Msg> {
     record Ask() implements Msg {}
     /** Whether the news was news. */
     record Feedback(boolean needed) implements Msg {}
-    /** Anti-entropy: I have it, be it old, or I lack it. And you? */
-    record Compare(boolean has) implements Msg {}
 
     /** When a node loses interest. A contact is wasted if the other had the news already; to the blind every contact is. */
     public enum Interest {
@@ -49,7 +47,7 @@ public final class Rumour extends Node<Rumour.Msg> {
     // What it was made with, no state.
     private final transient Exchange how;
     private transient Interest interest = Interest.FOR_EVER;
-    private transient int k, repairs;
+    private transient int k;
     private transient boolean inLockstep = true;
 
     private int cycle, learned = -1, told, wasted;
@@ -83,13 +81,6 @@ public final class Rumour extends Node<Rumour.Msg> {
         return this;
     }
 
-    /** The same, and every so many cycles it and a random peer compare what they have, news or not: anti-entropy as the backstop (1.5). */
-    public Rumour repairing(int everyCycles) {
-        if (everyCycles < 1) throw new IllegalArgumentException("it repairs every cycle or less often, not every " + everyCycles);
-        repairs = everyCycles;
-        return this;
-    }
-
     @Override protected void start() {
         if (id().index() == 0) learn();
         after(inLockstep ? CYCLE : random().delay(Duration.ZERO, CYCLE), new Cycle());
@@ -104,14 +95,10 @@ public final class Rumour extends Node<Rumour.Msg> {
                 cycle++;
                 call();
                 // Who only pushes and has lost interest has nothing left to do.
-                if (hot || !knows() || how.pulls() || repairs > 0) after(CYCLE, new Cycle());
+                if (hot || !knows() || how.pulls()) after(CYCLE, new Cycle());
             }
             case Ask() -> {
                 if (hot && !isFresh()) tell(from);
-            }
-            case Compare(boolean has) -> {
-                if (knows() && !has) send(from, new News());
-                if (!knows() && has) send(from, new Compare(false));
             }
             case News() -> {
                 boolean news = !knows() || isFresh();
@@ -126,12 +113,10 @@ public final class Rumour extends Node<Rumour.Msg> {
     }
 
     private void call() {
-        boolean compares = repairs > 0 && cycle % repairs == 0;
-        if (!hot && !how.pulls() && !compares) return;
+        if (!hot && !how.pulls()) return;
         NodeId other = anyPeer();
         if (hot && how.pushes()) tell(other);
         if (how.pulls()) send(other, new Ask());
-        if (compares) send(other, new Compare(knows()));
     }
 
     private void tell(NodeId other) {

@@ -14,7 +14,7 @@
  * <tr><td>{@link distsys.algo.log.Broker}</td><td>keeps the partitions and the group's offsets, and shares the partitions out</td></tr>
  * <tr><td>{@link distsys.algo.log.Producer}</td><td>sends messages in batches, as fast as its processor can</td></tr>
  * <tr><td>{@link distsys.algo.log.LogConsumer}</td><td>a member of the group; what it does with a partition is up to its subclass</td></tr>
- * <tr><td>{@link distsys.algo.log.Done}</td><td>what consumers have done, read off a trace</td></tr>
+ * <tr><td>{@link distsys.algo.log.Done}</td><td>a message that a consumer has done</td></tr>
  * </table>
  *
  * <p>Paper: Kreps, Narkhede, Rao, "Kafka: a Distributed Messaging System for Log Processing", NetDB 2011. Notebook: {@code 25-kafka}.

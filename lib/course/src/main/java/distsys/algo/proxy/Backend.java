@@ -19,11 +19,6 @@ public final class Backend extends Node<Object> {
         this.fails = fails;
     }
 
-    /** How often it was asked. */
-    public int fetches() {
-        return fetches;
-    }
-
     @Override protected void receive(NodeId from, Object message) {
         switch (message) {
             case Fetch(String key) -> {

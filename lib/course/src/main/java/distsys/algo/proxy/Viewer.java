@@ -29,11 +29,6 @@ public final class Viewer extends Node<Object> {
         this.pause = pause;
     }
 
-    /** All visits so far. */
-    public List<Visit> visits() {
-        return List.copyOf(all);
-    }
-
     @Override protected void start() {
         after(random().exponential(pause), new Next());
     }

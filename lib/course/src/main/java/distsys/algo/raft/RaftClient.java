@@ -22,25 +22,14 @@ public final class RaftClient {
 
     private final Client client;
     private final int servers;
-    private final boolean isNumbered;
     private NodeId leader;
     private int sequenceNum;
 
     /** A client of the first {@code servers} nodes of its cluster. */
     public RaftClient(Client client, int servers) {
-        this(client, servers, true);
-    }
-
-    private RaftClient(Client client, int servers, boolean isNumbered) {
         this.client = client;
         this.servers = servers;
-        this.isNumbered = isNumbered;
         leader = client.node(0);
-    }
-
-    /** One that does not number its requests: what it sends twice may be carried out twice. */
-    public RaftClient withoutSession() {
-        return new RaftClient(client, servers, false);
     }
 
     /** Lets {@code key} have {@code value}. */
@@ -66,21 +55,11 @@ public final class RaftClient {
         ask(new Raft.ChangeServers(List.of(next)), reply -> reply instanceof Raft.Ok);
     }
 
-    /**
-     * Asks the leader to let this server lead; it may fail to (thesis, 3.10). An operation in the history, as {@link #changeServers} is.
-     */
-    public void transferLeadership(NodeId to) {
-        ask(new Raft.TransferLeadership(to), reply -> reply instanceof Raft.Ok);
-    }
-
     private Raft.Reply call(Raft.Operation operation) {
         sequenceNum++;
         int number = sequenceNum;
-        if (isNumbered) {
-            Object reply = ask(new Raft.ClientRequest(number, operation), r -> r instanceof Raft.ClientReply(int n, _) && n == number);
-            return ((Raft.ClientReply) reply).reply();
-        }
-        return (Raft.Reply) ask(operation, r -> operation instanceof Raft.Get ? r instanceof Raft.Value : r instanceof Raft.Ok);
+        Object reply = ask(new Raft.ClientRequest(number, operation), r -> r instanceof Raft.ClientReply(int n, _) && n == number);
+        return ((Raft.ClientReply) reply).reply();
     }
 
     /** Goes from server to server until one gives an answer of the right kind. Others may be late ones, to earlier requests. */

@@ -49,10 +49,6 @@ final class Reads {
         if (leases) begun.put(round, now);
     }
 
-    boolean leases() {
-        return leases;
-    }
-
     /** Whether somebody waits. */
     boolean isAsked() {
         return !asked.isEmpty();

@@ -198,11 +198,6 @@ public final class Options extends Copyable<Options> {
         return with(copy -> copy.suspicion = atLeast(0, periods, "the time for a suspect"));
     }
 
-    /** K: how many others must accuse a suspect, too, until its time is the shortest (Lifeguard, §IV-B); 0: its time is fixed. */
-    public int confirmations() {
-        return confirmations;
-    }
-
     /** How many times the shortest time a suspect has that only one accuses (memberlist, SuspicionMaxTimeoutMult). */
     public int longest() {
         return longest;

@@ -40,7 +40,6 @@ final class Shift {
     private static final Duration END = Duration.ofMillis(2_000);
 
     private static final Pattern HAS = Pattern.compile("has partition (\\d{1,9}) from (\\d{1,18})");
-    /** {@link Done#in} leaves out the messages whose offsets have more than nine digits. */
     private static final Pattern DID = Pattern.compile("did (\\d{1,9}):(\\d{1,18})–(\\d{1,18}) (.*)");
     private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
     private static final Pattern ASKED = Pattern.compile("is asked for partition (\\d{1,9})");

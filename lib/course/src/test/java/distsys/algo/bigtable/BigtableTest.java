@@ -4,36 +4,16 @@ import static distsys.Lab.cluster;
 import static distsys.Lab.constant;
 import static distsys.Lab.ms;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("Tablets")
 class BigtableTest {
-
-    @ParameterizedTest(name = "{0} bits a key: {1} places, wrong in {2} % of all cases")
-    @DisplayName("§6: a filter with 10 bits a key is wrong in 0.82 % of all cases")
-    @CsvSource({"1,1,63.21", "8,6,2.16", "10,7,0.82", "16,11,0.05"})
-    void formula(int bits, int places, double percent) {
-        assertEquals(places, Bloom.hashes(bits));
-        assertEquals(percent, 100 * Bloom.falsePositives(bits), 0.005);
-    }
-
-    @Test @DisplayName("§6: a filter never says no of a key that it has")
-    void filter() {
-        var filter = new Bloom(1_000, 10);
-        for (int i = 0; i < 1_000; i++) filter.add("key " + i);
-        assertTrue(IntStream.range(0, 1_000).allMatch(i -> filter.mayHave("key " + i)));
-        assertTrue(IntStream.range(1_000, 2_000).filter(i -> filter.mayHave("key " + i)).count() < 30);
-    }
 
     /** Writes three versions at once, without a sync. */
     private static final class Three extends Tablet {

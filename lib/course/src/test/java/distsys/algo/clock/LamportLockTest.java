@@ -11,6 +11,11 @@ import distsys.Cluster;
 import distsys.Depth;
 import distsys.Exploration;
 import distsys.Sweep;
+import distsys.trace.Event;
+import distsys.trace.Kind;
+import distsys.trace.LogLine;
+import distsys.trace.Trace;
+import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -70,7 +75,7 @@ class LamportLockTest {
         void withoutFifo() {
             var broken = lock(2, 1);
             assertEquals(4, broken.finding("one owner").steps());
-            assertEquals(6, MutualExclusion.stepsToViolation(broken.trace("one owner")));
+            assertEquals(6, stepsToViolation(broken.trace("one owner")));
         }
     }
 
@@ -86,7 +91,18 @@ class LamportLockTest {
     @Test @DisplayName("without FIFO links has two owners on some seed; the shortest such run of two processes takes six steps")
     void withoutFifo() {
         int shortest = cluster(2, () -> new LamportLock(1)).latency(uniform(ms(1), ms(40))).seeds(1, 1_000)
-                .map(run -> MutualExclusion.stepsToViolation(run.trace())).stream().filter(s -> s > 0).min(Integer::compare).orElse(-1);
+                .map(run -> stepsToViolation(run.trace())).stream().filter(s -> s > 0).min(Integer::compare).orElse(-1);
         assertEquals(6, shortest);
+    }
+
+    /** Counts requests, arrivals and entries until two are inside; -1 if that never happens. */
+    private static int stepsToViolation(Trace trace) {
+        Event end = MutualExclusion.violation(trace);
+        if (end == null) return -1;
+        Set<String> steps = Set.of("request", "enter");
+        return (int) trace.events().stream().filter(e -> e.seq() <= end.seq())
+                .filter(e -> e.kind() == Kind.DELIVER
+                        || e.kind() == Kind.LOG && steps.contains(LogLine.of(e).text()))
+                .count();
     }
 }

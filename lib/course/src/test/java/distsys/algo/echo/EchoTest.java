@@ -12,6 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import distsys.LoadResult;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
@@ -28,24 +30,24 @@ class EchoTest {
         @Test @Tag("slow") @DisplayName("takes 1/(1 - p)^2 = 1.5625 attempts in the mean at 20 % loss, within 5 % over 2,000 calls")
         void mean() {
             assertEquals(1.5625, 1 / ((1 - 0.2) * (1 - 0.2)), 1e-12);
-            var run = cluster(1, EchoServer::new).with(1, () -> new Asker(2_000, ms(50))).loss(0.2).seed(1).run().orThrow();
-            double mean = Asker.in(run.nodes()).attempts().stream().mapToInt(n -> n).average().orElseThrow();
+            var run = cluster(1, EchoServer::new).with(1, () -> asker(2_000, ms(50))).loss(0.2).seed(1).run().orThrow();
+            double mean = askerIn(run.nodes()).attempts().stream().mapToInt(n -> n).average().orElseThrow();
             assertTrue(Math.abs(mean / 1.5625 - 1) < 0.05, () -> "mean " + mean);
-            assertTrue(Asker.in(run.nodes()).isDone());
-            assertEquals(run.sent("Echo"), Asker.in(run.nodes()).attempts().stream().mapToInt(n -> n).sum());
+            assertTrue(askerIn(run.nodes()).isDone());
+            assertEquals(run.sent("Echo"), askerIn(run.nodes()).attempts().stream().mapToInt(n -> n).sum());
         }
 
         @Test @DisplayName("takes one attempt where nothing is lost")
         void calm() {
-            var run = cluster(1, EchoServer::new).with(1, () -> new Asker(10, ms(50))).run().orThrow();
+            var run = cluster(1, EchoServer::new).with(1, () -> asker(10, ms(50))).run().orThrow();
             assertEquals(20, run.sent());
         }
 
         @Test @DisplayName("is answered by whichever answer comes first, also by one that comes late")
         void impatient() {
-            var run = cluster(1, EchoServer::new).with(1, () -> new Asker(3, ms(5))).latency(constant(ms(4))).run().orThrow();
-            assertTrue(Asker.in(run.nodes()).isDone());
-            assertEquals(List.of(2, 2, 2), Asker.in(run.nodes()).attempts());
+            var run = cluster(1, EchoServer::new).with(1, () -> asker(3, ms(5))).latency(constant(ms(4))).run().orThrow();
+            assertTrue(askerIn(run.nodes()).isDone());
+            assertEquals(List.of(2, 2, 2), askerIn(run.nodes()).attempts());
         }
     }
 
@@ -55,7 +57,7 @@ class EchoTest {
         @Tag("slow")
         @Test @DisplayName("sends as many messages in the simulator, on threads and as a process, but for the init of the process")
         void counts() {
-            var echoes = cluster(1, EchoServer::new).with(1, () -> new Asker(20, seconds(10)));
+            var echoes = cluster(1, EchoServer::new).with(1, () -> asker(20, seconds(10)));
             assertEquals(40, echoes.run().orThrow().sent());
             assertEquals(40, echoes.latency(constant(ms(1))).live().orThrow().sent());
             var load = workload("echo", EchoServer::new).nodes(1).rate(200).requests(20);
@@ -68,7 +70,7 @@ class EchoTest {
 
         @Test @DisplayName("as a process a node needs a constructor that takes nothing")
         void constructor() {
-            var load = workload("echo", () -> new Asker(1, ms(1)));
+            var load = workload("echo", () -> asker(1, ms(1)));
             assertTrue(assertThrows(IllegalArgumentException.class, load::runAsProcesses).getMessage().contains("constructor without parameters"));
         }
     }
@@ -146,5 +148,13 @@ class EchoTest {
             assertEquals(7L, Envelope.read(line).inReplyTo());
             assertThrows(IllegalArgumentException.class, () -> Envelope.line("n1", "c1", "type"));
         }
+    }
+
+    private static Asker asker(int calls, Duration patience) {
+        return new Asker(Collections.nCopies(calls, "hi"), patience);
+    }
+
+    private static Asker askerIn(List<?> nodes) {
+        return (Asker) nodes.getLast();
     }
 }

@@ -138,14 +138,6 @@ class GossipTest {
             }
         }
 
-        @Test @DisplayName("anti-entropy finds all that a rumour has missed")
-        void backstop() {
-            var missed = Lab.cluster(200, () -> new Rumour().until(Interest.COUNTER, 1)).run(Lab.seconds(60));
-            var repaired = Lab.cluster(200, () -> new Rumour().until(Interest.COUNTER, 1).repairing(10)).run(Lab.seconds(60));
-            assertTrue(Rumour.residue(missed.nodes()) > 0.05);
-            assertEquals(0, Rumour.residue(repaired.nodes()));
-        }
-
         @Test @DisplayName("push-sum keeps sum and weight, whoever meets whom")
         void mass() {
             for (int seed = 1; seed <= Depth.of(60, 200); seed++) {

@@ -10,6 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import distsys.Cluster;
 import distsys.model.Node;
 import distsys.run.Fault;
+import distsys.trace.Kind;
+import distsys.trace.LogLine;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
@@ -62,9 +64,11 @@ class LogTest {
     }
 
     private static String count(Cluster<Node<?>> group) {
-        List<Done> done = Done.in(group.run(Duration.ofSeconds(2)).orThrow().trace());
-        var distinct = new TreeSet<String>();
-        for (Done d : done) distinct.add(d.message().text());
+        List<String> done = group.run(Duration.ofSeconds(2)).orThrow().trace().ofKind(Kind.LOG)
+                .stream().map(event -> LogLine.of(event).text())
+                .filter(line -> line.startsWith("did "))
+                .map(line -> line.split(" ", 3)[2]).toList();
+        var distinct = new TreeSet<>(done);
         return done.size() + " done, " + distinct.size() + " of 400";
     }
 
