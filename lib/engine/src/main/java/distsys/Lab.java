@@ -35,7 +35,6 @@ import distsys.trace.type.KeyValue;
 import distsys.trace.type.Queue;
 import distsys.trace.type.Register;
 import distsys.trace.type.Stack;
-import distsys.trace.type.ValueSet;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -292,11 +291,6 @@ public final class Lab {
         return new Register(false);
     }
 
-    /** A single value: read, write, cas. */
-    public static DataType casRegister() {
-        return new Register(true);
-    }
-
     /** Values by key: get, put, append; read, write, cas. */
     public static DataType keyValue() {
         return new KeyValue();
@@ -310,11 +304,6 @@ public final class Lab {
     /** Last in, first out: push, pop. */
     public static DataType stack() {
         return new Stack();
-    }
-
-    /** A set of values: add, remove, contains, read. */
-    public static DataType valueSet() {
-        return new ValueSet();
     }
 
     /** A number: add, inc, dec, read. */

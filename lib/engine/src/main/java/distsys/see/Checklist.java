@@ -63,11 +63,6 @@ public final class Checklist implements Shown {
         return new Checklist(title, all);
     }
 
-    /** Whether all is well. */
-    public boolean isWell() {
-        return lines.stream().allMatch(Line::well);
-    }
-
     private String verdict() {
         long well = lines.stream().filter(Line::well).count();
         return well == lines.size() ? "all " + well + " passed" : well + " of " + lines.size() + " passed";

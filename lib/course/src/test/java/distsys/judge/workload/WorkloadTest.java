@@ -120,7 +120,7 @@ class WorkloadTest {
     List<DynamicTest> passes() {
         return right().stream().map(r -> DynamicTest.dynamicTest(r.options().workload() + " by " + r.type().getSimpleName(), () -> {
             Examination e = run(r.options(), r.type());
-            assertEquals(Verdict.PASS, e.verdict(), e.troubles().toString());
+            assertEquals(Verdict.PASS, e.verdict(), e.why());
             assertTrue(e.account().notes().isEmpty(), e.account().notes().toString());
         })).toList();
     }
@@ -130,7 +130,7 @@ class WorkloadTest {
         return wrong().stream().map(w -> DynamicTest.dynamicTest(w.options().workload() + " by " + w.type().getSimpleName() + ": " + w.reason(), () -> {
             Examination e = run(w.options(), w.type());
             assertEquals(Verdict.FAIL, e.verdict(), e.why());
-            assertTrue(e.why().contains(w.reason()), e.troubles().toString());
+            assertTrue(e.why().contains(w.reason()), e.why());
         })).toList();
     }
 
@@ -163,7 +163,7 @@ class WorkloadTest {
         Duration time = Duration.ofSeconds(2);
         for (Right r : List.of(new Right(options("echo", 50, 1_000), Echoer.class), new Right(options("broadcast", 50, 1_000), Hub.class))) {
             Examination e = run(r.options().withTime(time), r.type());
-            assertEquals(Verdict.PASS, e.verdict(), e.troubles().toString());
+            assertEquals(Verdict.PASS, e.verdict(), e.why());
         }
     }
 

@@ -119,12 +119,16 @@ class OraclesTest {
 
     @Test @DisplayName("of the 16,668 states of Paxos 66 are bivalent, 9 of them critical, and in those all steps are one node's")
     void valence() {
-        var valence = paxos(2).valence(s -> decided(s));
+        var space = paxos(2).space();
+        var valence = space.valence(s -> decided(s));
         assertEquals(66, valence.bivalent());
         assertEquals(8_963, valence.univalent('A'));
         assertEquals(7_639, valence.univalent('B'));
         assertEquals(9, valence.critical().size());
-        for (int state : valence.critical()) assertEquals(1, valence.deciders(state).size(), () -> "several nodes can decide at state " + state);
+        for (int state : valence.critical()) {
+            var deciders = space.steps(state).stream().map(step -> step.label().node());
+            assertEquals(1, deciders.distinct().count(), "nodes that can decide at state " + state);
+        }
     }
 
     private static Character decided(State<Node<?>> state) {

@@ -328,11 +328,6 @@ public final class Examination {
         return verdict;
     }
 
-    /** What is wrong, worst first, one sentence each; empty if nothing is. */
-    public List<String> troubles() {
-        return List.copyOf(troubles);
-    }
-
     /** Whether a failure ended the run early, so that its numbers mean little. */
     public boolean wasCutShort() {
         return !account.failure().isEmpty();

@@ -123,11 +123,6 @@ public final class Options extends Copyable<Options> {
         return with(copy -> copy.time = time);
     }
 
-    /** How many clients; 0: one a node, or as many as the workload needs. */
-    public int concurrency() {
-        return concurrency;
-    }
-
     public Options withConcurrency(int concurrency) {
         return with(copy -> copy.concurrency = concurrency);
     }

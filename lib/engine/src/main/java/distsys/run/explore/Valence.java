@@ -1,7 +1,6 @@
 package distsys.run.explore;
 
 import distsys.model.Node;
-import distsys.model.NodeId;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -101,13 +100,6 @@ public final class Valence<N extends Node<?>, T> {
         var all = new ArrayList<Integer>();
         for (int s = 0; s < reachable.length; s++) if (isCritical(s)) all.add(s);
         return all;
-    }
-
-    /** The nodes at which the steps from a state happen: in a critical one it is always a single node, or some step decides nothing. */
-    public Set<NodeId> deciders(int state) {
-        var nodes = new LinkedHashSet<NodeId>();
-        for (StateSpace.Edge e : space.steps(state)) nodes.add(e.label().node());
-        return nodes;
     }
 
     /** How many states can still reach which decisions: {@code {A}}, {@code {A, B}}, {@code {}}; {@code {A} or more} where not all is known. */

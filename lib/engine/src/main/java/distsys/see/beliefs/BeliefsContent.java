@@ -78,10 +78,6 @@ public final class BeliefsContent {
         return to;
     }
 
-    Event selected() {
-        return selected;
-    }
-
     /** The members that are shown: of very many, those involved in the most changes of belief. */
     public List<NodeId> members() {
         return shown;

@@ -87,7 +87,7 @@ class TenWorkloadsTest {
         return DynamicTest.dynamicTest(name, () -> {
             assumeTrue(runs.containsKey(name), "there is no " + language);
             Examination found = runs.get(name).get();
-            assertEquals(Verdict.PASS, found.verdict(), found.troubles() + " " + found.account().lastLines());
+            assertEquals(Verdict.PASS, found.verdict(), found.why() + " " + found.account().lastLines());
         });
     }
 

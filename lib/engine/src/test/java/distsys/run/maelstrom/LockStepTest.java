@@ -75,7 +75,7 @@ class LockStepTest {
                 if kind == 'timer': wake = 0; send(name, 'lin-kv', type='write', key=1, value=2, msg_id=1)
                 if kind == 'write_ok': send(me, 'c0', type='init_ok', in_reply_to=1)
                 if kind == 'echo' and me == 'n0': kind = send(src, 'n1', **body)"""), KEEP);
-        assertEquals(List.of(), found.troubles());
+        assertEquals(Verdict.PASS, found.verdict(), found.why());
         assertEquals(7.3e9, found.account().trace().ofKind(Kind.CUT).getFirst().time(), 0.1e9);
         assertEquals(4, found.account().traffic().serversSent());
     }

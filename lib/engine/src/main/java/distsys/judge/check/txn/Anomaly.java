@@ -10,34 +10,34 @@ import java.util.Set;
  * {@code -realtime} that the order of the clock on the wall does.
  */
 public enum Anomaly {
-    INTERNAL("internal", "a transaction does not see its own earlier reads and writes"),
-    G1A("G1a", "an aborted write was read"),
-    G1B("G1b", "a write was read that its transaction then wrote over"),
-    DIRTY_UPDATE("dirty-update", "a committed write builds on an aborted one"),
-    DUPLICATE_ELEMENTS("duplicate-elements", "one write is in the list more than once"),
-    INCOMPATIBLE_ORDER("incompatible-order", "two reads put the same writes in different orders"),
-    CYCLIC_VERSIONS("cyclic-versions", "each version of a key comes before the other"),
-    FUTURE_READ("future-read", "a transaction reads what it writes only later"),
-    LOST_UPDATE("lost-update", "two transactions read one version and both wrote the next"),
-    GARBAGE("garbage", "a value was read that nobody wrote"),
+    /** A transaction does not see its own earlier reads and writes. */ INTERNAL("internal"),
+    /** An aborted write was read. */ G1A("G1a"),
+    /** A write was read that its transaction then wrote over. */ G1B("G1b"),
+    /** A committed write builds on an aborted one. */ DIRTY_UPDATE("dirty-update"),
+    /** One write is in the list more than once. */ DUPLICATE_ELEMENTS("duplicate-elements"),
+    /** Two reads put the same writes in different orders. */ INCOMPATIBLE_ORDER("incompatible-order"),
+    /** Each version of a key comes before the other. */ CYCLIC_VERSIONS("cyclic-versions"),
+    /** A transaction reads what it writes only later. */ FUTURE_READ("future-read"),
+    /** Two transactions read one version and both wrote the next. */ LOST_UPDATE("lost-update"),
+    /** A value was read that nobody wrote. */ GARBAGE("garbage"),
 
-    G0("G0", "writes overtake one another in a circle"),
-    G1C("G1c", "information flows in a circle"),
-    G_SINGLE("G-single-item", "a circle with one read of a version that was written over"),
-    G_NONADJACENT("G-nonadjacent-item", "a circle of outdated reads, no two of them side by side"),
-    G2("G2-item", "a circle of outdated reads"),
+    /** Writes overtake one another in a circle. */ G0("G0"),
+    /** Information flows in a circle. */ G1C("G1c"),
+    /** A circle with one read of a version that was written over. */ G_SINGLE("G-single-item"),
+    /** A circle of outdated reads, no two of them side by side. */ G_NONADJACENT("G-nonadjacent-item"),
+    /** A circle of outdated reads. */ G2("G2-item"),
 
-    G0_PROCESS("G0-process", "writes overtake one another in a circle, a client's own order counted"),
-    G1C_PROCESS("G1c-process", "information flows in a circle, a client's own order counted"),
-    G_SINGLE_PROCESS("G-single-item-process", "a circle with one outdated read, a client's own order counted"),
-    G_NONADJACENT_PROCESS("G-nonadjacent-item-process", "a circle of outdated reads, no two side by side, a client's own order counted"),
-    G2_PROCESS("G2-item-process", "a circle of outdated reads, a client's own order counted"),
+    /** Writes overtake one another in a circle, a client's own order counted. */ G0_PROCESS("G0-process"),
+    /** Information flows in a circle, a client's own order counted. */ G1C_PROCESS("G1c-process"),
+    /** A circle with one outdated read, a client's own order counted. */ G_SINGLE_PROCESS("G-single-item-process"),
+    /** A circle of outdated reads, no two side by side, a client's own order counted. */ G_NONADJACENT_PROCESS("G-nonadjacent-item-process"),
+    /** A circle of outdated reads, a client's own order counted. */ G2_PROCESS("G2-item-process"),
 
-    G0_REALTIME("G0-realtime", "writes overtake one another in a circle, real time counted"),
-    G1C_REALTIME("G1c-realtime", "information flows in a circle, real time counted"),
-    G_SINGLE_REALTIME("G-single-item-realtime", "a circle with one outdated read, real time counted"),
-    G_NONADJACENT_REALTIME("G-nonadjacent-item-realtime", "a circle of outdated reads, no two side by side, real time counted"),
-    G2_REALTIME("G2-item-realtime", "a circle of outdated reads, real time counted");
+    /** Writes overtake one another in a circle, real time counted. */ G0_REALTIME("G0-realtime"),
+    /** Information flows in a circle, real time counted. */ G1C_REALTIME("G1c-realtime"),
+    /** A circle with one outdated read, real time counted. */ G_SINGLE_REALTIME("G-single-item-realtime"),
+    /** A circle of outdated reads, no two side by side, real time counted. */ G_NONADJACENT_REALTIME("G-nonadjacent-item-realtime"),
+    /** A circle of outdated reads, real time counted. */ G2_REALTIME("G2-item-realtime");
 
     /** What besides the data a cycle counts. */
     enum Orders { DATA, PROCESS, REALTIME }
@@ -51,21 +51,15 @@ public enum Anomaly {
         for (Anomaly a : values()) ALSO[a.ordinal()] = closure(a);
     }
 
-    private final String word, meaning;
+    private final String word;
 
-    Anomaly(String word, String meaning) {
+    Anomaly(String word) {
         this.word = word;
-        this.meaning = meaning;
     }
 
     /** Its name in reports, such as {@code G-single-item}. */
     public String word() {
         return word;
-    }
-
-    /** What it is, in a few words. */
-    public String meaning() {
-        return meaning;
     }
 
     /** Whether every history with this anomaly has {@code other}, too. */

@@ -129,11 +129,6 @@ public final class Isolation {
         return empty;
     }
 
-    /** Cycles of which is not known whether there are any, because the budget was spent. */
-    public Set<Anomaly> unresolved() {
-        return EnumSet.copyOf(unresolved);
-    }
-
     /** Every model that an anomaly rules out. */
     public Set<Model> ruledOut() {
         return Lattice.ruledOutBy(anomalies);
@@ -211,11 +206,6 @@ public final class Isolation {
         }
         out.removeAll(broken);
         return out;
-    }
-
-    /** The strongest models that the history keeps for certain. */
-    public Set<Model> strongest() {
-        return Lattice.strongest(kept());
     }
 
     /** The answer for one model. */

@@ -70,11 +70,4 @@ public final class Lattice {
         for (Model m : models) if (models.stream().noneMatch(other -> other != m && implies(m, other))) out.add(m);
         return out;
     }
-
-    /** Those of {@code models} that no other of them implies. */
-    public static Set<Model> strongest(Set<Model> models) {
-        EnumSet<Model> out = EnumSet.noneOf(Model.class);
-        for (Model m : models) if (models.stream().noneMatch(other -> other != m && implies(other, m))) out.add(m);
-        return out;
-    }
 }

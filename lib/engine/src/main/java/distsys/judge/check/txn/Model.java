@@ -71,11 +71,6 @@ public enum Model {
         return title;
     }
 
-    /** Adya's name for it, such as {@code PL-3}; empty if there is none. */
-    public String adya() {
-        return adya;
-    }
-
     /** Names that Elle knows besides (elle.consistency-model, canonical-model-names and models). */
     private List<String> others() {
         return switch (this) {

@@ -2,6 +2,7 @@ package distsys.judge.check.txn;
 
 import static distsys.judge.check.txn.Shorthand.concurrent;
 import static distsys.judge.check.txn.Shorthand.inTurn;
+import static distsys.judge.check.txn.LatticeTest.strongest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -33,7 +34,7 @@ class AnomaliesTest {
         void none() {
             var good = Isolation.of(inTurn("a ax1", "b rx1ax2", "c rx12"));
             assertEquals(Set.of(), good.anomalies());
-            assertEquals(Set.of(Model.STRICT_SERIALIZABLE), good.strongest());
+            assertEquals(Set.of(Model.STRICT_SERIALIZABLE), strongest(good.kept()));
             assertEquals(Verdict.PASS, good.verdict(Model.STRICT_SERIALIZABLE));
         }
 
@@ -115,7 +116,7 @@ class AnomaliesTest {
             assertEquals(Set.of(Anomaly.G2), skew.anomalies());
             assertEquals(Set.of(Model.REPEATABLE_READ), skew.not());
             assertTrue(skew.alsoNot().contains(Model.SERIALIZABLE));
-            assertTrue(skew.strongest().contains(Model.STRONG_SI), skew.strongest()::toString);
+            assertTrue(strongest(skew.kept()).contains(Model.STRONG_SI), strongest(skew.kept())::toString);
             assertEquals(Verdict.FAIL, skew.verdict(Model.SERIALIZABLE));
             assertEquals(Verdict.PASS, skew.verdict(Model.SNAPSHOT_ISOLATION));
         }
@@ -124,7 +125,7 @@ class AnomaliesTest {
         void staleRead() {
             shows(inTurn("a ax1", "b rx"), Anomaly.G_SINGLE_REALTIME);
             var stale = Isolation.of(inTurn("a ax1", "b rx"));
-            assertEquals(Set.of(Model.STRONG_SESSION_SERIALIZABLE, Model.STRONG_READ_COMMITTED), stale.strongest());
+            assertEquals(Set.of(Model.STRONG_SESSION_SERIALIZABLE, Model.STRONG_READ_COMMITTED), strongest(stale.kept()));
             assertEquals(2, stale.shows(Model.STRICT_SERIALIZABLE).cycle().size());
         }
 

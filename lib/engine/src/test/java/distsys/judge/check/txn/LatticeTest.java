@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -48,7 +49,7 @@ class LatticeTest {
     @Test @DisplayName("has one strongest model of transactions, and these weakest")
     void ends() {
         EnumSet<Model> all = EnumSet.allOf(Model.class);
-        assertEquals(Set.of(Model.STRICT_SERIALIZABLE), Lattice.strongest(all));
+        assertEquals(Set.of(Model.STRICT_SERIALIZABLE), strongest(all));
         assertEquals(Set.of(Model.VIEW_SERIALIZABLE, Model.READ_UNCOMMITTED, Model.WRITES_FOLLOW_READS,
                 Model.MONOTONIC_READS, Model.MONOTONIC_WRITES, Model.READ_YOUR_WRITES), Lattice.weakest(all));
     }
@@ -85,5 +86,13 @@ class LatticeTest {
         assertTrue(Anomaly.FUTURE_READ.isAlso(Anomaly.G1C_REALTIME));
         assertTrue(Anomaly.DIRTY_UPDATE.isAlso(Anomaly.G1A));
         assertFalse(Anomaly.G2.isAlso(Anomaly.G_SINGLE));
+    }
+
+    /** The models that none of the others implies. */
+    static Set<Model> strongest(Set<Model> models) {
+        return models.stream()
+                .filter(model -> models.stream()
+                        .noneMatch(other -> other != model && Lattice.implies(other, model)))
+                .collect(Collectors.toSet());
     }
 }
