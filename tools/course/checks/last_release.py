@@ -12,7 +12,7 @@ from pathlib import Path
 from ..authoring.run import read
 from ..base.failure import Failure
 from ..base.jobs import Job, Result
-from ..base.paths import TOOLS
+from ..base.paths import ENGINE, TOOLS
 from ..desk.moving_in import git
 from ..install import artifact, jdk, library, maven
 from .test_parts import KERNEL
@@ -61,7 +61,7 @@ def run_notebook(file: Path) -> str | None:
 
 def run_example(pom: Path) -> str | None:
     """Returns what went wrong, if anything."""
-    artifact.install_one(artifact.ENGINE_NAME, library.ENGINE_JAR, [library.ENGINE])
+    artifact.install_one(artifact.ENGINE_NAME, library.ENGINE_JAR, [ENGINE])
     try:
         maven.run(["-f", str(pom), "-DfailIfNoTests", "test"], f"released-{pom.parent.name}",
                   "Maven failed")
