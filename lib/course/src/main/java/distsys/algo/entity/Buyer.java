@@ -33,11 +33,6 @@ public final class Buyer extends Node<Object> implements ClientNode {
         return new TreeMap<>(bought);
     }
 
-    /** Whether all its orders have come to an end. */
-    public boolean isContent() {
-        return number > orders;
-    }
-
     private String order() {
         return id() + "-" + number;
     }

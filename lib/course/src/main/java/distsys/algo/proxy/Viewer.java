@@ -30,11 +30,6 @@ public final class Viewer extends Node<Object> implements ClientNode {
         this.pause = pause;
     }
 
-    /** All visits so far. */
-    public List<Visit> visits() {
-        return List.copyOf(all);
-    }
-
     @Override protected void start() {
         after(random().exponential(pause), new Next());
     }
