@@ -361,7 +361,7 @@ public final class LiveRun<N extends Node<?>> {
     private void transmit(int from, int to, Job job, Loss cut) {
         long arrival = links.arrival(from, to, now(), hosts[from].slowBy + hosts[to].slowBy, job.key(), job.what());
         plan(arrival, () -> {
-            Loss loss = cut != null ? cut : !hosts[to].up ? Loss.DOWN : links.dropsOnArrival(from, to) ? Loss.PARTITION : null;
+            Loss loss = cut != null ? cut : !hosts[to].up ? Loss.DOWN : links.lossOnArrival(from, to);
             if (loss != null) lose(hosts[to], job, loss);
             else arrive(hosts[to], job);
         });

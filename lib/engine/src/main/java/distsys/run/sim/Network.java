@@ -11,6 +11,7 @@ import distsys.trace.Kind;
 import distsys.trace.TraceDetails.Loss;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Carries a message from its send to its delivery or loss. The {@link Links} decide its fate.
@@ -114,7 +115,7 @@ final class Network {
 
     /** The message has reached a node that is held up. From now on, no cut can take it back. */
     void waits(Item item) {
-        if (item.way == Item.UNDER_WAY && !links.dropsOnArrival(item.from, item.node)) {
+        if (item.way == Item.UNDER_WAY && links.lossOnArrival(item.from, item.node) == null) {
             item.way = Item.HERE;
         }
     }
@@ -123,7 +124,7 @@ final class Network {
     long arrive(Item item) {
         int to = item.node;
         if (item.way == Item.LOST || ready[to] == null
-                || item.way == Item.UNDER_WAY && links.dropsOnArrival(item.from, to)) {
+                || item.way == Item.UNDER_WAY && links.lossOnArrival(item.from, to) != null) {
             lose(item);
             return Event.NONE;
         }
@@ -145,7 +146,7 @@ final class Network {
                 item.what);
         if (!settings.states()) return;
         Loss onArrival = ready[to] == null ? Loss.DOWN
-                : links.cut(item.from, to) ? Loss.PARTITION : Loss.CHOSEN;
+                : Objects.requireNonNullElse(links.lossOnArrival(item.from, to), Loss.CHOSEN);
         trace.recorder.lost(number, lostOnSending.getOrDefault(item.cause, onArrival));
     }
 

@@ -154,9 +154,9 @@ public final class Links {
         return ((long) from << 32) | to;
     }
 
-    /** Whether the network drops a message that would arrive now. Simulated and live runs both ask this, and nothing else. */
-    public boolean dropsOnArrival(int from, int to) {
-        return !calm && cut(from, to);
+    /** Why the network drops a message that would arrive now; null if it does not. Simulated and live runs both ask only this. */
+    public Loss lossOnArrival(int from, int to) {
+        return !calm && cut(from, to) ? Loss.PARTITION : null;
     }
 
     /** Whether a message cannot pass from one node to another now. */

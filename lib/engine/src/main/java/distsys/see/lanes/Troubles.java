@@ -12,16 +12,16 @@ import distsys.see.lanes.LaneChart.Tag;
 import distsys.see.lanes.LaneChart.Tear;
 import distsys.see.lanes.LaneChart.Weight;
 import distsys.see.text.Cut;
-import distsys.see.text.Down;
 import distsys.see.text.Words;
 import distsys.trace.Event;
+import distsys.trace.FaultInterval;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -68,19 +68,19 @@ public final class Troubles {
     }
 
     private void addOutages() {
-        var since = new LinkedHashMap<NodeId, Event>();
-        Predicate<Event> isIdle = Down.idleResumes(trace);
-        for (Event e : trace.events()) {
-            boolean begins = e.kind() == Kind.CRASH || e.kind() == Kind.PAUSE;
-            boolean ends = e.kind() == Kind.RESTART || e.kind() == Kind.RESUME && !isIdle.test(e);
-            if (!begins && !ends || !nodes.contains(e.node())) continue;
-            Event begin = since.remove(e.node());
-            if (begin != null) addOutage(begin, at(e));
-            if (begins && isShown(at(e)) && ++outages > MOST) continue;
-            if (begins) since.put(e.node(), e);
-            if (isShown(at(e)) && (begin != null || outages <= MOST)) addSign(e);
+        var drawn = new ArrayList<FaultInterval>();
+        for (FaultInterval fault : trace.faults()) {
+            if (!fault.isOutage() || !nodes.contains(fault.begin().node())) continue;
+            if (!isShown(at(fault.begin())) || ++outages <= MOST) drawn.add(fault);
         }
-        for (Event begin : since.values()) addOutage(begin, LaneChart.AFTER);
+        drawn.sort(Comparator.comparingLong(
+                fault -> fault.end() == null ? Long.MAX_VALUE : fault.end().seq()));
+        for (FaultInterval fault : drawn) {
+            addOutage(fault.begin(), fault.end() == null ? LaneChart.AFTER : at(fault.end()));
+        }
+        drawn.stream().flatMap(fault -> Stream.of(fault.begin(), fault.end()))
+                .filter(e -> e != null && isShown(at(e))).distinct()
+                .sorted(Comparator.comparingLong(Event::seq)).forEach(this::addSign);
     }
 
     private double at(Event e) {

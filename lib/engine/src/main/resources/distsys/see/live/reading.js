@@ -178,7 +178,7 @@ function Story(t, lost, lines, [faults, sentences]) {
     return all;
   }
 
-  // What goes wrong, from when to when.
+  // What goes wrong, from when to when. `from` and `until` are positions of events, and story.type(from) is the record of a fault.
   const troubles = faults.map(([first, last, label, what, side]) => {
     const from = place.get(first);
     return {kind: t.kind[from], node: t.node[from], from, until: place.get(last) ?? count, label, what, side};
