@@ -53,7 +53,7 @@ public final class Interview {
     }
 
     /** Takes its questions from a queue that is filled during the run. Only a timer can wake a node, so it polls. */
-    private static final class PollingClient extends Client implements ClientNode {
+    private static final class PollingClient extends Client {
 
         private record Poll() {}
 
@@ -94,7 +94,7 @@ public final class Interview {
     }
 
     /** Asks when a fault search cues it, and again and again after the last fault. */
-    private static final class CuedClient extends Client implements ClientNode {
+    private static final class CuedClient extends Client {
 
         private record Again() {}
 

@@ -75,7 +75,8 @@ public final class Room implements Shown {
 
     /** The system as its documentation draws it. */
     public Shown architecture() {
-        Sketch sketch = Lab.sketch("The system that you are on call for", briefing.tiers().toArray(String[]::new));
+        Sketch sketch = Lab.sketch("The system that you are on call for", briefing.tiers().toArray(String[]::new))
+                .icon(briefing.tiers().getFirst(), "person");
         for (var place : briefing.places().entrySet()) sketch = sketch.role(place.getKey(), place.getValue());
         for (Briefing.Link link : briefing.links()) sketch = sketch.arrow(link.from(), link.to(), link.label(), link.sentence());
         return sketch;

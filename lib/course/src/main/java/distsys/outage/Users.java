@@ -1,10 +1,11 @@
 package distsys.outage;
 
+import distsys.model.ClientNode;
 import distsys.model.NodeId;
 import java.util.TreeMap;
 
 /** A steady stream of user requests. Their outcomes fill the {@link Tally}, and a line of the dashboard's first panel. */
-public abstract class Users extends Service {
+public abstract class Users extends Service implements ClientNode {
 
     /** One request in this many is traced. It is prime, so that the sample visits all servers of a round robin. */
     private static final int TRACED = 23;

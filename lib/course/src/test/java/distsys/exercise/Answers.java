@@ -19,7 +19,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
  */
 public final class Answers {
 
-    /** Tests run in {@code lib/}. */
+    /** Tests run in {@code lib/course/}. */
     private static final Path SOLUTIONS = Path.of("../..", "solutions");
 
     private static final Map<String, Class<?>> RIGHT = new ConcurrentHashMap<>();

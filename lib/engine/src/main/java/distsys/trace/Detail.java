@@ -6,7 +6,8 @@ import java.util.TreeSet;
 
 /**
  * What an engine knows about the event of a fault. The event's payload is derived from it, and only
- * {@link DetailText} reads such a payload back.
+ * {@link DetailText} reads such a payload back: from a file, or from a step of the explorer, whose
+ * labels are text so that they can be sorted and shared.
  */
 public sealed interface Detail permits Sides, Detail.None, Detail.Halt, Detail.Spared,
         Detail.Disturbance, Detail.StillPaused {

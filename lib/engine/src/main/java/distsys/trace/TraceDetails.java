@@ -68,8 +68,13 @@ public final class TraceDetails {
 
     /** The names of the nodes that act for users. */
     public static Set<String> clients(Trace trace) {
-        return Arrays.stream(trace.settings().getOrDefault(CLIENTS, "").split(" ")).filter(name -> !name.isEmpty())
-                .map(TraceText::plain).collect(Collectors.toSet());
+        String names = trace.settings().get(CLIENTS);
+        if (names != null) return Arrays.stream(names.split(" ")).map(TraceText::plain).collect(Collectors.toSet());
+        // The files of earlier releases say only which nodes ran a script.
+        if (!trace.settings().getOrDefault(CLASSES, "").contains("Script=")) return Set.of();
+        TraceDetails details = of(trace);
+        return trace.nodes().stream().filter(node -> details.className(node).orElse("").equals("Script")).map(NodeId::name)
+                .collect(Collectors.toSet());
     }
 
     /** By each event in which a duplicate arrived, which one of its message that was, from 1. */

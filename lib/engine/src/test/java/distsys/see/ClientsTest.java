@@ -45,6 +45,14 @@ class ClientsTest {
         assertEquals(List.of("n1", "n3", "script"), people(mixed.withoutFields().run().trace()));
     }
 
+    @Test void theScriptsInAFileOfAnEarlierReleaseAreClients() {
+        assertEquals(List.of("Ann"), people(Trace.parse("""
+                # distsys trace 1
+                # node classes: Plain=1 Script=1
+                # nodes: c1 Ann
+                """)));
+    }
+
     @Test void soDoesTheExplorer() {
         var search = explore(1, Plain::new).with(1, Buyer::new).always("never", _ -> false);
         assertEquals(List.of("n1"), people(search.trace("never")));

@@ -2,11 +2,10 @@ package distsys.algo.cap;
 
 import distsys.algo.cap.Replica.Read;
 import distsys.algo.cap.Replica.Write;
-import distsys.model.ClientNode;
 import java.time.Duration;
 
 /** Wants the one seat that is left. The value is the name of whoever has it: looks, and writes his own name if there is none. */
-public final class Buyer extends Visitor implements ClientNode {
+public final class Buyer extends Visitor {
 
     private record Come() {}
 

@@ -3,7 +3,6 @@ package distsys.algo.cap;
 import distsys.algo.cap.Replica.Browse;
 import distsys.algo.cap.Replica.Read;
 import distsys.algo.cap.Replica.Write;
-import distsys.model.ClientNode;
 import java.time.Duration;
 
 /**
@@ -11,7 +10,7 @@ import java.time.Duration;
  * begin at 100 ms after a full or half second and, however many shoppers there are, have ended before the next; so a cut at a full second
  * meets none of them half done.
  */
-public final class Shopper extends Visitor implements ClientNode {
+public final class Shopper extends Visitor {
 
     private record Come() {}
 

@@ -122,6 +122,15 @@ class TouchTest {
         assertEquals("[[\"lost\",\"0\",\"1\",true],[\"bankB: finished\",\"true\",\"false\",true]]", lost.get("rows").toString());
     }
 
+    @Test @DisplayName("a changed run keeps its faults, wherever the events of the earlier run lie between")
+    void faults() {
+        var touch = cluster(3, Fearful::new).latency(constant(ms(5))).crash(2, ms(250)).run(ms(300)).touch();
+        for (String type : new String[] {"Prepare", "Decision"}) {
+            String faults = Asked.of(touch).after(change("lose", type, 0, 1, null)).get("faults").asText();
+            assertTrue(faults.matches("\\[\\[\\[\\d+,-1,\"crashed\".*n2 crashes.*"), faults);
+        }
+    }
+
     @Test @DisplayName("the line of Java makes the run that is shown")
     void java() {
         JsonNode shown = Asked.of(sale().touch()).after(change("duplicate", "Prepare", 0, 1, 2L), change("delay", "Vote", 2, 0, 7L),

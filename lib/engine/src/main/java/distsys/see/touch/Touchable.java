@@ -114,7 +114,7 @@ public final class Touchable implements Responders.Responder {
                 .put("java", look.java() == null || changes.isEmpty() ? "" : look.java() + branch.java() + ".touch()");
         Trace both = difference.both();
         var cast = new CastRun(both, Casting.of(now.trace(), both.nodes().stream().map(NodeId::name).toList(), Hints.NONE));
-        run.put("cast", Json.of(cast.json(both.nodes(), both.events()))).put("faults", FaultsJson.of(both, both));
+        run.put("cast", Json.of(cast.json(both.nodes(), both.events()))).put("faults", FaultsJson.of(now.trace(), both));
         // Labels travel beside the trace, because a change names its message by the real type.
         ArrayNode labels = run.putArray("labels");
         difference.both().events().stream().filter(Event::isMessage).map(Event::payload).distinct().forEach(message -> {

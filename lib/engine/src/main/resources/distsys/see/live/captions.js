@@ -68,7 +68,7 @@ function captions(story, scene, terse) {
   pointers.forEach((s, k) => decisive((k ? "say" : "loud") + (s.isWrong ? "Wrong" : ""), s.text, s.point, besideMark(s.point, 18)));
   for (const s of signs.filter(s => s.isFault).slice(0, MOST_DECISIVE)) decisive("word", s.text, s.point, around(s.point));
   events("crash").forEach(([, p, , i], k) => {
-    if (k < MOST_DECISIVE) decisive("word", story.troubles.find(o => o.from === i).label, p, around(p));
+    if (k < MOST_DECISIVE) decisive("word", story.troubles.find(o => o.from === i)?.label ?? "crashed", p, around(p));
     else ordinary("word", "crashed", around(p));
   });
   for (const [, p] of events("restart")) ordinary("num", "restarts", around(p));
