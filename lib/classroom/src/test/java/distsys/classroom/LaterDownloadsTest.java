@@ -324,12 +324,43 @@ class LaterDownloadsTest extends QuickWeek {
         annIsLate();
         give(1, "Ann/" + CLOCK, 23);
         give(0, "Ann/" + LOCK, 23);
-        give(0, "Ann", 19);
+        give(64, "Ann", 19);
+        give(0, "Ann/" + CLOCK, 19);
+        give(0, "Ann/" + LOCK, 19);
         assertEquals("15", totals().get("Ann"));
         annHandsIn("_LATE", Map.of(CLOCK, 10, LOCK, 10));
         give(0, "Ann", 23);
         give(0, "Ann/" + CLOCK, 21);
         assertEquals("16", totals().get("Ann"));
+    }
+
+    @Test void aCorrectedTypoLeavesNothingBehind() throws Exception {
+        inMoodle("Ann_11", 7);
+        grade(1, "--students", worksheet("2026-12-19 19:00"), "--exercise", CLOCK,
+                "--exercise", LOCK, "--due", DUE, "--time-zone", "UTC");
+        write("in/Ann_11_assignsubmission_file/b.ipynb", answer(LOCK, 10));
+        grade(1, "--students", worksheet("2026-12-22 10:00"));
+        grade(1, "--handed-in", "Ann=2026-12-12T10:00");
+        grade(1, "--handed-in", "Ann=2026-12-21T10:00");
+        assertEquals("12", totals().get("Ann"));
+    }
+
+    @Test void inOneCommandATimeForAllSparesTheExerciseThatHasItsOwn() throws Exception {
+        annHandsIn("", Map.of(CLOCK, 7, LOCK, 10));
+        canvas(0);
+        grade(0, "--handed-in", "Ann=2026-12-18T17:00Z",
+                "--handed-in", "Ann/" + LOCK + "=2026-12-20T10:00Z");
+        assertEquals("15", totals().get("Ann"));
+    }
+
+    @Test void aCorrectionOfOneExerciseStandsWhenAnotherArrives() throws Exception {
+        annHandsIn("_LATE", Map.of(CLOCK, 7));
+        canvas(1);
+        give(0, "Ann/" + CLOCK, 19);
+        give(0, "Ann/" + CLOCK, 20);
+        annHandsIn("_LATE", Map.of(CLOCK, 7, LOCK, 10));
+        give(0, "Ann/" + LOCK, 22);
+        assertEquals("11", totals().get("Ann"));
     }
 
     @Test void aCorrectionOfAMailsTimeSparesTheUpload() throws Exception {

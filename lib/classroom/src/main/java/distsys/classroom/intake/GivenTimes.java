@@ -1,6 +1,7 @@
 package distsys.classroom.intake;
 
 import com.fasterxml.jackson.core.type.TypeReference;
+import distsys.classroom.files.Digest;
 import distsys.classroom.files.WrongUse;
 import distsys.classroom.marks.HandInTime;
 import distsys.classroom.results.Store;
@@ -12,11 +13,14 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -34,7 +38,7 @@ final class GivenTimes {
      * @param exercise the one that the option names; empty if it names none
      * @param time     as it was typed, so that a corrected {@code --time-zone} does not make it new
      * @param wasAsked whether its answers had no time
-     * @param files    the digest of the student's files when it was given
+     * @param files    the digest of the student's files, or of that exercise's, when it was given
      * @param ofMail   whether it is about mailed work, and so says nothing about the platform's
      * @param answers  the keys of those that it is about
      * @param older    the keys of those that the platform had already, and so are no later
@@ -73,8 +77,10 @@ final class GivenTimes {
     private final ZoneId zone;
     /** The latest last. */
     private final Map<Student, List<Given>> given = new HashMap<>();
-    /** The digest of each student's files in this run. */
-    private final Map<Student, String> files = new HashMap<>();
+    /** By student, and by exercise or else "" for all, the digest of the files in this run. */
+    private final Map<Student, Map<String, String>> files = new HashMap<>();
+    /** Those whom a time has reached in this run. */
+    private final Map<Student, Set<String>> tiedNow = new HashMap<>();
 
     GivenTimes(Store store, ClassList students, ZoneId zone) {
         this.store = store;
@@ -94,7 +100,12 @@ final class GivenTimes {
             given.remove(work.student());
             return;
         }
-        files.put(work.student(), work.digest());
+        var digests = new HashMap<String, String>();
+        for (String id : exercises) {
+            digests.put(id, id.isEmpty() ? work.digest()
+                    : Digest.of(keys(work.answers(), one -> one.exercise().equals(id)).toString()));
+        }
+        files.put(work.student(), digests);
         given.computeIfAbsent(work.student(), _ -> new ArrayList<>())
                 .removeIf(one -> !exercises.contains(one.exercise()));
     }
@@ -109,18 +120,19 @@ final class GivenTimes {
     Tie tie(StudentWork work, String exercise, String time, Evidence evidence) {
         Student student = work.student();
         if (exercise.isEmpty() && work.stamps().findAny().isEmpty()) return new Tie.Unchanged();
-        List<Answer> meant = work.answers().stream()
+        Set<String> taken = tiedNow.computeIfAbsent(student, _ -> new HashSet<>());
+        List<Answer> meant = work.answers().stream().filter(one -> !taken.contains(one.key()))
                 .filter(one -> exercise.isEmpty() || one.exercise().equals(exercise)).toList();
         List<Answer> needy = meant.stream()
                 .filter(one -> !covers(student, one) && evidence.lacksTime(one)).toList();
-        Optional<Tie> repeated = asRepeated(student, exercise, time, meant, needy);
+        List<Answer> asked = !needy.isEmpty() || exercise.isEmpty() ? needy : meant.stream()
+                .filter(one -> !applyTo(student, one, evidence.timeOf(one)).isExact()).toList();
+        Optional<Tie> repeated = asRepeated(student, exercise, time, meant, asked);
         if (repeated.isPresent()) return repeated.get();
         if (!exercise.isEmpty() && meant.isEmpty()) {
             throw WrongUse.because("--handed-in: " + student.name() + " has no answer to "
                     + exercise + "; give its time once it is among the submissions");
         }
-        List<Answer> asked = !needy.isEmpty() || exercise.isEmpty() ? needy : meant.stream()
-                .filter(one -> !applyTo(student, one, evidence.timeOf(one)).isExact()).toList();
         // Mailed work comes first, since it did not arrive together with the platform's.
         List<Answer> mailed = asked.stream().filter(Answer::isMailed).toList();
         List<Answer> answers = !mailed.isEmpty() ? mailed
@@ -128,21 +140,22 @@ final class GivenTimes {
         String replaced = answers.stream().flatMap(one -> latest(student, one).stream())
                 .map(Given::time).findFirst().orElse("");
         boolean ofMail = !answers.isEmpty() && answers.stream().allMatch(Answer::isMailed);
-        var tied = new Given(exercise, time, !asked.isEmpty(), files.get(student), ofMail,
-                keys(answers, _ -> true),
+        var tied = new Given(exercise, time, !asked.isEmpty(), files.get(student).get(exercise),
+                ofMail, keys(answers, _ -> true),
                 keys(meant, one -> !ofMail && one.stamp().source().isPlatform()));
         of(student).add(tied);
+        taken.addAll(tied.answers());
         return new Tie.New(tied, replaced);
     }
 
     /** Empty unless an earlier run has seen this time, in the settings or in a repeated command. */
     private Optional<Tie> asRepeated(Student student, String exercise, String time,
-                                     List<Answer> meant, List<Answer> needy) {
+                                     List<Answer> meant, List<Answer> asked) {
         List<Given> earlier = of(student).stream().filter(one -> one.exercise().equals(exercise))
                 .toList();
         for (Given same : earlier.reversed()) {
             if (!instant(same.time()).equals(instant(time))) continue;
-            boolean hasSameFiles = same.files().equals(files.get(student));
+            boolean hasSameFiles = isForTheseFiles(same, student);
             if (same != earlier.getLast()) {
                 boolean isInForce = meant.stream().anyMatch(one -> isFrom(same, student, one));
                 // For the very same files, the instructor may take a correction back.
@@ -150,9 +163,10 @@ final class GivenTimes {
             }
             // The same files may answer more exercises once those are due.
             if (hasSameFiles) {
-                same.answers().addAll(keys(needy, one -> one.isMailed() == same.ofMail()));
+                same.answers().addAll(keys(asked, one -> one.isMailed() == same.ofMail()));
             }
-            boolean isEnough = needy.stream().allMatch(one -> covers(student, one));
+            boolean isEnough = asked.stream()
+                    .allMatch(one -> hasSameFiles && isFrom(same, student, one));
             return Optional.of(isEnough ? new Tie.Unchanged() : new Tie.Taken());
         }
         return Optional.empty();
@@ -166,10 +180,9 @@ final class GivenTimes {
         if (timed.isEmpty()) {
             return fresh.isEmpty() ? meant : fresh;
         }
-        boolean hasNewUpload = !of(student).getLast().files().equals(files.get(student))
+        boolean hasNewUpload = !isForTheseFiles(of(student).getLast(), student)
                 && fresh.stream().anyMatch(one -> one.stamp().source().isPlatform());
-        long times = timed.stream().map(one -> instant(latest(student, one).orElseThrow().time()))
-                .distinct().count();
+        long times = timed.stream().map(one -> latest(student, one)).distinct().count();
         if (times == 1 && !hasNewUpload) return timed;
         boolean isOneExercise = meant.stream().map(Answer::exercise).distinct().count() == 1;
         throw WrongUse.because("--handed-in: " + student.name() + " has handed in more than once, "
@@ -203,6 +216,16 @@ final class GivenTimes {
                 .anyMatch(one -> one.exercise().isEmpty() || one.exercise().equals(exercise));
     }
 
+    private boolean isForTheseFiles(Given time, Student student) {
+        return time.files().equals(files.getOrDefault(student, Map.of()).get(time.exercise()));
+    }
+
+    /** Whether a later time has gone to any of its answers. */
+    private boolean isCorrected(Given time, Student student) {
+        return of(student).stream().dropWhile(one -> one != time).skip(1)
+                .anyMatch(later -> !Collections.disjoint(later.answers(), time.answers()));
+    }
+
     private List<Given> of(Student student) {
         return given.getOrDefault(student, List.of());
     }
@@ -219,10 +242,11 @@ final class GivenTimes {
         for (Given one : of(student)) {
             Instant at = instant(one.time());
             if (!one.answers().contains(answer.key())) {
-                if (one.older().contains(answer.key()) && !covers(student, answer)) {
+                if (one.older().contains(answer.key()) && !covers(student, answer)
+                        && !isCorrected(one, student)) {
                     time = time.noLaterThan(at);
                 }
-            } else if (one.files().equals(files.get(student))) {
+            } else if (isForTheseFiles(one, student)) {
                 time = HandInTime.at(at);
             } else if (isOnRecord) {
                 time = known.noLaterThan(at);

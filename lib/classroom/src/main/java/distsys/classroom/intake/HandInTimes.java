@@ -213,8 +213,8 @@ public final class HandInTimes {
             if (!(givenTimes.tie(work, exercise, time, evidence) instanceof Tie.Taken)) return;
             notes.add("a time counts only for those files of " + student.name() + " that you first "
                     + "gave it for. To count for others, it must differ, if only by a minute"
-                    + (times.size() > 1 || !exercise.isEmpty() ? "." : ", or name their exercise: "
-                            + "--handed-in \"" + student.name() + "/ID=TIME\"."));
+                    + ", or be the first to name their exercise: --handed-in \"" + student.name()
+                    + "/ID=TIME\".");
         });
     }
 
@@ -264,7 +264,7 @@ public final class HandInTimes {
                 + (tied.replaced().isEmpty() ? "" : ", instead of " + tied.replaced())
                 + ". If you meant other files, first run with --handed-in \"" + who + "=none\""
                 + (!time.exercise().isEmpty() ? "."
-                        : ", or name the exercise: --handed-in \"" + who + "/ID=TIME\"."));
+                        : ", and then name the exercise: --handed-in \"" + who + "/ID=TIME\"."));
     }
 
     /** Whether {@code --canvas-late} applies: not to someone whose time was once looked up. */

@@ -116,7 +116,7 @@ record Attention(Gradebook book) {
             case LATE_AGAIN -> "The time that you gave was for earlier files, so " + GIVE_THE_TIME;
             case GIVEN_EARLY -> "Their files have changed since you replaced an answer's time, so "
                     + "it is unclear which files you meant. For each exercise that waits in the "
-                    + "gradebook, give the time of its older answer with --handed-in "
+                    + "gradebook, give the time of its oldest answer with --handed-in "
                     + "\"STUDENT/ID=2026-12-20T18:00\"";
             case ADDED -> "You have added their files to the download, so " + GIVE_THE_TIME
                     + ", for those files only";
