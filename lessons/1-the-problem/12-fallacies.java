@@ -25,7 +25,8 @@ Duration annDone = Caller.in(nearby.nodes()).finished(), bobDone = Caller.in(ove
 nearby.timeline().bar("Ann", ms(0), annDone, "waits").bar("Ann", annDone, shown, "done after " + annDone.toMillis() + " ms")
         .bar("Bob", ms(0), bobDone, "waits for ten round trips").bar("Bob", bobDone, shown, "done after " + bobDone.toMillis() + " ms")
         .bar("Cem", ms(0), shown, "hangs forever").tone("wait", "waits").tone("good", "done").tone("harm", "hangs")
-        .rows("Ann", "Bob", "Cem").between(ms(0), shown).title("The same purchase is instant, crawls, or never ends")
+        .rows("Ann", "Bob", "Cem").icon("Ann Bob Cem", "person").between(ms(0), shown)
+        .title("The same purchase is instant, crawls, or never ends")
         .subtitle("Ann is next to the server, Bob is overseas, and Cem’s first request is lost")
 
 // %% [markdown]

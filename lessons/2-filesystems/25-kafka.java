@@ -196,7 +196,7 @@ class LogBroker extends KafkaNode {
 // A consumer repeats steps 2 and 3 for each of its partitions. The three methods that begin with `on` fix the order of those steps.
 
 // %%
-class Member extends KafkaNode {
+class Member extends KafkaNode implements ClientNode {
     record Beat() {}
     record Processed(int partition, int index) {}
     Map<Integer, Batch> current = new TreeMap<>();     // by partition

@@ -51,7 +51,7 @@ public final class Briefing {
 
     /**
      * @param page  the alert, which names only the symptom
-     * @param tiers the rows of the architecture diagram, each a list of names with spaces between them
+     * @param tiers the rows of the architecture diagram, each a list of names with spaces between them. The first has the clients
      */
     public Briefing(String page, String... tiers) {
         this.page = page;

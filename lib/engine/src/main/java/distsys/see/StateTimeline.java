@@ -100,9 +100,14 @@ public final class StateTimeline implements Shown {
         return keepingPlain(new LanePlan.Hinted(plan.hints().following(values)));
     }
 
-    /** Draws these nodes, or followed values, as another thing, as {@link SpaceTime#icon} does. */
+    /** Draws these nodes, chosen rows or followed values as another thing, as {@link SpaceTime#icon} does. */
     public StateTimeline icon(String names, String icon) {
-        return keepingPlain(new LanePlan.Hinted(plan.hints().withIcon(names, icon, nodes())));
+        return keepingPlain(new LanePlan.Hinted(plan.hints().withIcon(names, icon, rowsAndNodes())));
+    }
+
+    private List<String> rowsAndNodes() {
+        Stream<String> chosen = plan.all(LanePlan.Rows.class).stream().flatMap(some -> some.names().stream());
+        return Stream.concat(nodes().stream(), chosen).distinct().toList();
     }
 
     private List<String> nodes() {

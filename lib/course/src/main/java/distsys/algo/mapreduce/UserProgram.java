@@ -6,6 +6,7 @@ import distsys.algo.mapreduce.Protocol.Stop;
 import distsys.algo.mapreduce.Protocol.Submit;
 import distsys.algo.mapreduce.Protocol.Write;
 import distsys.algo.mapreduce.Protocol.Written;
+import distsys.model.ClientNode;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import java.time.Duration;
@@ -17,7 +18,7 @@ import java.util.TreeMap;
  * Node 1: gives the master a job, and waits for its end. It also has the files that all machines see, in the paper's case those of GFS;
  * the result is in those called {@code out-0}, {@code out-1} and so on. It never crashes.
  */
-public final class UserProgram extends Node<Object> {
+public final class UserProgram extends Node<Object> implements ClientNode {
 
     /** What somebody who looked would have seen. */
     public record Version(Duration at, String file, List<Pair<?>> lines) {}
