@@ -310,7 +310,7 @@ every
 
 // %% tags=["recorded"]
 // Recorded: the store refuses an outdated write, and Bob tries again
-var refused = cluster(1, Store::new).with(2, () -> new Careful(1)).names("store", "Ann", "Bob").latency(constant(ms(10))).run();
+var refused = cluster(1, Store::new).withClients(2, () -> new Careful(1)).names("store", "Ann", "Bob").latency(constant(ms(10))).run();
 assert Store.in(refused.nodes()).value() == 2 && refused.sent("Cas") == 3;
 refused.spaceTime().rows("Ann", "store", "Bob").withoutFields().simple().without(e -> e.type().equals("Alarm"))
         .saying(text -> text.replaceAll("\\w+=", "")
@@ -340,7 +340,7 @@ refused.spaceTime().rows("Ann", "store", "Bob").withoutFields().simple().without
 // Either way, if additions remain, call `attempt(value)`. The alarm and the second gap are for stage 3.
 
 // %%
-class Careful extends Node<Reply> implements ClientNode {
+class Careful extends Node<Reply> {
     int left;                       // additions still to make
     Cas attempt;                    // the request that waits for an answer
 
@@ -478,7 +478,7 @@ crashed.spaceTime().title("Bob calls a store that crashes")
 
 // %% tags=["recorded"]
 // Recorded: a response is lost, and Bob repeats his request with the same ticket
-var repeated = cluster(1, Store::new).with(1, () -> new Careful(1)).names("store", "Bob").latency(constant(ms(30)))
+var repeated = cluster(1, Store::new).withClients(1, () -> new Careful(1)).names("store", "Bob").latency(constant(ms(30)))
         .partition(ms(55), ms(65), 0).run();
 assert Store.in(repeated.nodes()).value() == 1 && repeated.sent("Cas") == 2;
 repeated.spaceTime().withoutFields().simple()
@@ -551,7 +551,7 @@ grade("00-lossless", Careful.class)
 // sent twice, but counted only once?
 
 // %%
-cluster(1, Store::new).with(2, () -> new Careful(2)).names("store", "Ann", "Bob")
+cluster(1, Store::new).withClients(2, () -> new Careful(2)).names("store", "Ann", "Bob")
         .latency(uniform(ms(5), ms(30))).loss(0.2).seed(27).run()
         .spaceTime().withArguments().title("Your clients on a lossy network")
 

@@ -33,7 +33,7 @@ StateTimeline stepByStep(String title, String subtitle, List<String> steps) {
             for (int n = 1; n <= steps.size(); n++) if (steps.get(n - 1).startsWith(id().name() + ": ")) after(micros(1_000 * n - 500), n);
         }
         @Override protected void receive(NodeId from, Integer step) {}
-    }).names(clients).run().timeline();
+    }).names(clients).run().timeline().icon(String.join(" ", clients), "person");
     for (int n = 1; n <= steps.size(); n++) {
         String[] part = steps.get(n - 1).split(": ");
         picture = picture.bar(part[0], ms(n - 1), ms(n), part[1]);

@@ -40,7 +40,7 @@ class Register extends Part {                          // either store
         send(from, new Ok());
     }
 }
-class WebServer extends Part implements ClientNode {                         // writes to the database
+class WebServer extends Part implements ClientNode {    // writes to the database
     final Put put;
     WebServer(int price) { put = new Put(price); }
     @Override protected void start() { sendTo(DATABASE, put); }
@@ -548,7 +548,7 @@ class Supplies extends Part {
         send(from, new Ok());
     }
 }
-class Saga extends Part implements ClientNode {                              // books at nodes 0, 1, …
+class Saga extends Part implements ClientNode {         // books at nodes 0, 1, …
     final int steps;
     int held;
     boolean failed;

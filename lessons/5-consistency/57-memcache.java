@@ -264,8 +264,12 @@ drawRace(guarded)
 // for two readers and two writers. Whenever no message is left in flight, the cache must be empty or agree with the database.
 
 // %%
-class Reader extends WebServer implements ClientNode { @Override protected void start() { read(1); } }
-class Writer extends WebServer implements ClientNode { @Override protected void start() { write(1); } }
+class Reader extends WebServer implements ClientNode {
+    @Override protected void start() { read(1); }
+}
+class Writer extends WebServer implements ClientNode {
+    @Override protected void start() { write(1); }
+}
 
 Exploration<Node<?>> search(Supplier<Cache> cache, int readers, int writers) {
     return explore(1, () -> new Database(ms(0))).with(1, cache)
@@ -508,7 +512,7 @@ gutterChart(3_000, 26, 400)     // reads per second, posts, time of the crash in
 
 // %% jupyter={"source_hidden": true}
 // Helper: calm, that run with its nodes in the order of our first picture
-class InTurn extends WebServer {
+class InTurn extends WebServer implements ClientNode {
     record Edit() {}
     @Override NodeId database() { return members().get(2); }
     @Override protected void start() { if (id().index() == 0) read(1); else after(ms(12), new Edit()); }
@@ -569,7 +573,7 @@ journey(new Hop("writer", "database", "update k", "The update names the key to i
         new Hop("database", "mcsqueal", "commit log", "mcsqueal finds the key in the commit log, even if the writer has crashed."),
         new Hop("mcsqueal", "cacheA", "delete k", "It sends the delete to every cluster. A duplicate does no harm."),
         new Hop("mcsqueal", "cacheB", "delete k", "Until this delete arrives, cluster B can still serve the old value."))
-        .tiers("writer cacheA", "database mcsqueal", "cacheB")
+        .tiers("writer cacheA", "database mcsqueal", "cacheB").icon("writer", "person")
         .role("writer", "web server").role("cacheA cacheB", "memcached").role("database", "MySQL").role("mcsqueal", "reads the log")
         .region("cluster A", "writer cacheA").region("shared storage", "database mcsqueal").region("cluster B", "cacheB")
         .title("In a region, deletes come from the database's commit log")
@@ -601,7 +605,7 @@ journey(new Hop("primary", "cache", "delete k", "The delete arrives quickly, whi
         new Hop("replica", "reader", "value 0", "The reader queries the local replica, which still has 0."),
         new Hop("reader", "cache", "set 0", "The cache accepts the token, and stores 0."),
         new Hop("primary", "replica", "update to 1", "The update arrives, but no further delete follows. The cache keeps 0."))
-        .tiers("primary", "cache replica", "reader")
+        .tiers("primary", "cache replica", "reader").icon("reader", "person")
         .role("primary replica", "ends with 1").role("cache", "ends with 0: stale").role("reader", "web server")
         .region("master region", "primary").region("remote region", "cache replica reader")
         .title("A delete that overtakes its update leaves a stale value, even with leases")

@@ -58,8 +58,8 @@ public final class BlocksScene implements Scene {
         odd = frames.stream().anyMatch(BlocksScene::hasLeader) ? Tone.WAIT : Tone.HARM;
         this.origin = origin;
         pieces = frames.stream().map(Copies::pieces).toList();
-        casting = Casting.of(pieces.stream().flatMap(List::stream).flatMap(List::stream).map(piece -> piece.label().strip().split(" ")[0])
-                .distinct().toList(), clients, Hints.NONE);
+        casting = Casting.of(pieces.stream().flatMap(List::stream).flatMap(List::stream)
+                .map(piece -> piece.label().strip().split("[ :]", 2)[0]).distinct().toList(), clients, Hints.NONE);
         length = frames.stream().mapToInt(Copies::length).max().orElse(0);
         pitch = HEIGHT + (frames.stream().flatMap(f -> f.rows().stream()).anyMatch(row -> row.committed() > 0) ? 24 : 8);
         hasRemarks = frames.stream().anyMatch(f -> !f.remarks().isEmpty());

@@ -59,19 +59,16 @@ public final class Casting {
 
     /** For a history, in which every row is a client's unless its name says otherwise. */
     public static Casting ofClients(Collection<String> names, Hints hints) {
-        return of0(names, Set.copyOf(names), hints);
+        return of(names, Set.copyOf(names), hints);
     }
 
     /** @param rows the names in the picture, which need not all be nodes */
     public static Casting of(Trace trace, Collection<String> rows, Hints hints) {
-        return of0(rows, TraceDetails.clients(trace), hints).logged(trace, rows);
+        return of(rows, TraceDetails.clients(trace), hints);
     }
 
-    //TEMP{
-    public static Casting of(Collection<String> names, Set<String> clients, Hints hints) { return of0(names, clients, hints).logged(null, names); }
-    //}TEMP
     /** @param clients the names of those who act for users */
-    public static Casting of0(Collection<String> names, Set<String> clients, Hints hints) {
+    public static Casting of(Collection<String> names, Set<String> clients, Hints hints) {
         var people = new LinkedHashSet<String>();
         for (String name : names) {
             Icon own = hints.icons().getOrDefault(name, byName(name));
@@ -91,20 +88,6 @@ public final class Casting {
         if (Set.of("database", "db", "storage").contains(word)) return Icon.DISK;
         return Hints.named(word);
     }
-
-    //TEMP{
-    Casting logged(Trace trace, Collection<String> rows) {
-        var old = java.util.regex.Pattern.compile("(?i:ann|bob|cy|cai|cat|cem|dan|dee|eve|cleo|alice|carol|dave|mallory|buyer|customers?|clerk|admin|operator|owner|you)|c\\d+|(?i:client).*|(?i:users?|reader|writer)-?\\d*|(Ann|Bob)[^a-z].*");
-        for (String row : rows) {
-            String cls = trace == null ? "" : trace.nodes().stream().filter(n -> n.name().equals(row)).findFirst().flatMap(TraceDetails.of(trace)::className).orElse("?");
-            boolean was = hints.icons().containsKey(row) ? hints.icons().get(row) == Icon.PERSON : old.matcher(row).matches() || byName(row) == null && !Palette.isLeader(row) && cls.matches(".*Client|Script|Asker|Customer");
-            if (was == isPerson(row)) continue;
-            String from = StackWalker.getInstance().walk(s -> s.map(f -> f.getClassName()).filter(c -> !c.startsWith("java") && !c.contains("Casting")).map(c -> c.substring(c.lastIndexOf('.') + 1)).distinct().limit(2).toList()).toString();
-            try { java.nio.file.Files.writeString(java.nio.file.Path.of("/tmp/casting.log"), (was ? "LOST " : "NEW ") + ProcessHandle.current().pid() + " " + row + " " + cls + " " + rows + " " + from + "\n", java.nio.file.StandardOpenOption.CREATE, java.nio.file.StandardOpenOption.APPEND); } catch (java.io.IOException e) { }
-        }
-        return this;
-    }
-    //}TEMP
 
     public List<String> followed() {
         return hints.followed();
