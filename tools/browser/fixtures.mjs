@@ -84,7 +84,8 @@ export async function closeTabs(context) {
   const pending = saves.get(context), pages = context.pages();
   await context.route(SAVING, (route) => void pending.delete(route.request())); // never answered
   await expect.poll(() => [...pending].map((request) => request.url()), { message: 'saves on their way', intervals: [20] }).toEqual([]);
-  await Promise.all(pages.map((tab) => tab.close()));
+  // Closing a tab would release the saves that are held above, but leaving its page cancels them.
+  await Promise.all(pages.map((tab) => tab.goto('about:blank').then(() => tab.close())));
 }
 
 export const test = base.extend({

@@ -7,20 +7,22 @@ export class Ledger {
   /** By name, the last cell that has declared it, and the last that has declared or changed it. */
   declarers = new Map();
   writers = new Map();
-  /** By variable, each `cell` that has assigned it since it was declared, with its `source` at that time. */
+  /** By variable, the assignments that its value depends on, each with its `cell` and its `text`. */
   assigners = new Map();
   /** The cell that was started last. */
   latest = null;
 
   /** Notes that a cell starts. Call the result if it succeeds. */
   begin(cell, analysis) {
-    const { source, reads, writes, assigns } = analysis.get(cell);
+    const { source, reads, writes, assignments } = analysis.get(cell);
     const inputs = new Map([...reads].map(([name, writer]) => [name, this.runs.get(writer)]));
     const declarations = new Map([...reads.keys()].map(name => [name, this.runs.get(this.declarers.get(name))]));
     this.runs.delete(cell);
     this.latest = cell;
     for (const name of writes) this.writers.set(name, cell);
-    for (const name of assigns) this.assigners.set(name, [...this.assigners.get(name) ?? [], { cell, source }]);
+    for (const { name, text, overwrites } of assignments) {
+      this.assigners.set(name, [...overwrites ? [] : this.assigners.get(name) ?? [], { cell, text }]);
+    }
     for (const name of parse(source).names) {
       this.declarers.set(name, cell);
       this.assigners.delete(name);
@@ -44,7 +46,7 @@ export class Ledger {
   forgetDeletedAssignments(target, analysis) {
     for (const [name, cells] of this.assigners) {
       const isUsed = analysis.get(target).plan.some(cell => analysis.get(cell).reads.has(name));
-      const isGone = ({ cell, source }) => analysis.get(cell)?.source !== source || !analysis.get(cell).assigns.has(name);
+      const isGone = ({ cell, text }) => !analysis.get(cell)?.assignments.some(one => one.name === name && one.text === text);
       if (isUsed && cells.some(isGone)) this.runs.delete(this.declarers.get(name));
     }
   }

@@ -115,7 +115,7 @@ class Scope {
 }
 
 function effectsOf(cell, scope) {
-  const reads = new Map(), writes = new Set(), assigns = new Set();
+  const reads = new Map(), writes = new Set(), assignments = [];
   for (const parsed of parse(cell.source).snippets) {
     const snippet = scope.resolve(parsed);
     const overloads = [...snippet.declares.filter(name => scope.outlives(name, snippet.signature)),
@@ -123,11 +123,15 @@ function effectsOf(cell, scope) {
     const reached = scope.reachableFrom([...snippet.uses, ...overloads]);
     for (const name of reached) if (!writes.has(name) && !cell.ownVariables?.includes(name)) reads.set(name, scope.names.get(name).writer);
     if (!snippet.declares.length && !snippet.isGuessed) {
-      for (const name of [...scope.assignedBy(snippet, reached), ...snippet.assignsPartsOf]) assigns.add(name);
+      for (const name of new Set([...scope.assignedBy(snippet, reached), ...snippet.assignsPartsOf])) {
+        // In `n = next();`, the method may read the old value.
+        const overwrites = name === snippet.overwrites && !scope.reachableFrom(snippet.uses.filter(one => one !== name)).includes(name);
+        assignments.push({ name, text: snippet.text, overwrites });
+      }
     }
     const changed = snippet.declares.length ? scope.declare(snippet) : scope.execute(snippet, reached);
     // The lesson was written without the cells that a learner adds. Such a cell is needed for what it names, not for what it may do.
-    const isNamed = name => [...snippet.declares, ...snippet.sets].includes(name)
+    const isNamed = name => [...snippet.declares, ...snippet.sets, ...snippet.assignsPartsOf].includes(name)
       || !parse(cell.source).isGuessed && snippet.uses.includes(name) && snippet.assigns.includes(name);
     for (const name of cell.isAdded ? changed.filter(isNamed) : changed) {
       if (name !== OUTSIDE) scope.names.get(name).writer = cell;
@@ -135,12 +139,13 @@ function effectsOf(cell, scope) {
     }
   }
   if (cell.isSetup) writes.add(OUTSIDE);
-  return { reads, writes, assigns };
+  return { reads, writes, assignments };
 }
 
 /**
- * A map from each cell to its `source`; the names that it `writes`; the variables that it `assigns`; the names that it `reads`, each with
- * the cell that wrote it last; and its `plan`: the cells that it needs, in their order, and then itself.
+ * A map from each cell to its `source`; the names that it `writes`; its `assignments`, each with its variable's `name`, its
+ * statement's `text`, and whether it `overwrites` the old value; the names that it `reads`, each with the cell that wrote it last;
+ * and its `plan`: the cells that it needs, in their order, and then itself.
  * A cell also needs its `declarations`, if it has such a cell. That one lists the other's variables as its `ownVariables`, and needs no
  * earlier ones of those names.
  */
@@ -148,11 +153,11 @@ export function analyze(cells) {
   const scope = new Scope(), found = new Map();
   let outside = null;
   for (const cell of cells) {
-    const { reads, writes, assigns } = effectsOf(cell, scope);
+    const { reads, writes, assignments } = effectsOf(cell, scope);
     if (outside) reads.set(OUTSIDE, outside);  // any cell may depend on it
     if (writes.has(OUTSIDE)) outside = cell;
     const needs = new Set([...new Set(reads.values()), cell.declarations ?? []].flat().flatMap(writer => found.get(writer).plan));
-    found.set(cell, { source: cell.source, reads, writes, assigns, plan: [...cells.filter(one => needs.has(one)), cell] });
+    found.set(cell, { source: cell.source, reads, writes, assignments, plan: [...cells.filter(one => needs.has(one)), cell] });
   }
   return found;
 }

@@ -4,6 +4,8 @@ import { says, text } from './cell-text.js';
 const ids = new WeakMap();
 /** By notebook and a cell's id, the steps of this tab's undo history that added or moved it. */
 const steps = new WeakMap();
+/** By each cell that `keepingText` has added, what it said then. */
+const rescued = new WeakMap();
 
 /** A step is recorded right after its change: https://docs.yjs.dev/api/undo-manager */
 function watch(shared) {
@@ -45,14 +47,22 @@ function keepingText(shared, step) {
     }
     return;
   }
-  const squeezed = source => source.replace(/\s+/g, '');
-  const left = squeezed(shared.cells.map(cell => cell.getSource()).join(''));
-  const lost = removed.filter(({ source }) => !left.includes(squeezed(source)));
+  const lost = removed.filter(({ source }) => !isWithin(shared.cells, source));
   const below = shared.cells.indexOf(changed.at(-1)) + 1;
   for (const [at, { cell_type, source }] of lost.entries()) {
     quietly(shared, () => shared.insertCell(below + at, { cell_type, source }));
+    rescued.set(shared.getCell(below + at), source);
+  }
+  // The opposite step brings their text back.
+  for (const copy of shared.cells.filter(cell => rescued.get(cell) === cell.getSource())) {
+    if (!isWithin(shared.cells.filter(cell => cell !== copy), copy.getSource())) continue;
+    quietly(shared, () => shared.deleteCell(shared.cells.indexOf(copy)));
   }
 }
+
+const squeezed = source => source.replace(/\s+/g, '');
+const isWithin = (cells, source) =>
+  squeezed(cells.map(cell => cell.getSource()).join('')).includes(squeezed(source));
 
 /** Taking such a step back would remove the cell, and another tab's text with it. */
 function forgetStepsOf(cell, shared) {

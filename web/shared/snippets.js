@@ -97,6 +97,14 @@ function ownerOfTarget(node, free) {
   return free.has(first) ? [first.text] : [];
 }
 
+/** The variable of a statement such as `n = 5;`, whose old value then no longer matters. */
+function overwrittenBy(program, free) {
+  const assignment = childOf(childOf(program, 'ExpressionStatement'), 'AssignmentExpression');
+  const [target, operator] = assignment?.children ?? [];
+  const isPlain = operator?.text === '=' && [...free].filter(one => one.text === target.text).length === 1;
+  return isPlain ? target.text : undefined;
+}
+
 const assignedByName = ({ text }) => text === 'Array' ? [ELEMENTS] : [];  // java.lang.reflect.Array
 
 /** The class in `new A(…)`, if the node is of that form. */
@@ -187,8 +195,8 @@ function described(tree) {
   ]);
   const assignsPartsOf = nodes.flatMap(node => ownerOfTarget(node, free));
   const snippet = { ...NOTHING, uses: [...uses], assigns: [...assigns], assignsPartsOf, suspects: suspectsIn(nodes, free) };
-  if (tree.type === 'Program') return snippet;
-  if (tree.type === 'FieldDeclaration') return { ...snippet, ...variables(tree) };
+  if (tree.type === 'Program') return { ...snippet, text: textOf(tree), overwrites: overwrittenBy(tree, free) };
+  if (tree.type === 'FieldDeclaration') return { ...snippet, text: textOf(tree), ...variables(tree) };
   const isType = TYPE_DECLARATION.test(tree.type);
   return {
     ...snippet, declares: [nameOf(tree)], type: isType ? '' : typeOf(tree),

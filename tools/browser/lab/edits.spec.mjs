@@ -95,7 +95,12 @@ test('a variable is declared again once an assignment to it is gone', () => {
   }
   expect(isRedeclared(['n = 3;'], ['n = 3;'])).toBe(false);
   expect(isRedeclared(['int[] b = {0}; b[n] = 1;', 'n + 1'], ['', ''])).toBe(false);
+  expect(isRedeclared(['n = 3;'], ['n = 4;']), 'overwritten').toBe(false);
+  expect(isRedeclared(['a[0] = 4; "x"'], ['a[0] = 4; "y"'])).toBe(false);
+  expect(isRedeclared(['n = 3;'], ['n = n + 1;'])).toBe(true);
   expect(isRedeclared(['n = 3;'], ['n++;'])).toBe(true);
+  const next = 'int next() { return n + 1; }';
+  expect(isRedeclared([next, 'n = 3;'], [next, 'n = next();'])).toBe(true);
   expect(isRedeclared(['a[0] = 4;'], [''])).toBe(true);
   expect(isRedeclared(['n = 4;\nfoo('], [''])).toBe(true);
   expect(isRedeclared(['', '', 'n = 4;'], ['', '', '']), 'above the declaration').toBe(true);

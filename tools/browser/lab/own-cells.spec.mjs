@@ -301,7 +301,12 @@ test('undoing a move or a merge keeps what has been typed since', async ({ page,
 
   await test.step('even over two steps', async () => {
     await notebookCell(page, 1).focus();
-    for (const way of ['Down', 'Up']) await page.keyboard.press(`Control+Shift+Arrow${way}`);
+    for (const [way, last] of [['Down', '// 2'], ['Up', '// 1!']]) {
+      await page.keyboard.press(`Control+Shift+Arrow${way}`);
+      // Changes within half a second are one step, and a save takes longer than that.
+      await page.waitForResponse((response) => response.request().method() === 'PUT'
+        && response.request().postDataJSON()?.content?.cells?.at(-1).source === last);
+    }
     await typeAndUndo(notebookCell(page, 1), '+');
     await page.keyboard.press('z');
     await expect(sources).toHaveText(['// 2+', '// 1!']);
@@ -321,6 +326,10 @@ test('undoing a move or a merge keeps what has been typed since', async ({ page,
     await typeAndUndo(notebookCell(page, 3), ' upper');
     await expect(sources.nth(2)).toHaveText(/^\/\/ 2.*1!\?$/);
     await expect(sources.last()).toContainText('upper');
+    await notebookCell(page, 1).focus();
+    await page.keyboard.press('Shift+Z');
+    await expect(sources.nth(2)).toContainText('upper');
+    await expect(sources.filter({ hasText: 'upper' })).toHaveCount(1);
   });
 });
 

@@ -89,7 +89,8 @@ class Installer(InAFolder):
 
 class Uninstall(InAFolder):
     def left(self, installed, desk="desk"):
-        for file in (".course/venv/x", "lib/target/x.jar", "lib/course/pom.xml", f"{desk}/a.ipynb", "store/1/history.edn", "m2/distsys.jar"):
+        for file in (".course/venv/x", "lib/target/x.jar", "lib/course/pom.xml", f"{desk}/a.ipynb", "store/1/history.edn",
+                     "m2/distsys.jar"):
             (self.folder / file).parent.mkdir(parents=True, exist_ok=True)
             (self.folder / file).touch()
         (self.folder / ".course/package").write_text("0.1.0 abc\nlib")

@@ -45,7 +45,7 @@ READ_ONLY = {
 }
 # The methods and constructors that take an array, and leave it as it is. Only the kernel calls Requests.complete.
 KEEP_THEIR_ARRAYS = {"Chart": "band bars formula histogram line paper paperPoints points steps tally", "Outcome.Series": "new",
-                     "HandlerTable": "satisfies", "Requests": "complete", "Topologies": "add"}
+                     "HandlerTable": "satisfies", "Requests": "complete", "StrongComponents": "new", "Topologies": "add"}
 # javap's lines, once the packages are left out. A constructor has no result.
 TYPE = re.compile(r"public (?:\w+ )*?(?:class|interface) (?P<name>[\w.]+)(?P<supertypes>.*) \{")
 METHOD = re.compile(r"  (?:(?:public|protected|static|final|abstract|default|synchronized) )+(?:<.*?> )?"

@@ -52,7 +52,7 @@ class Reference(unittest.TestCase):
 
     def test_an_internal_class_has_no_javadoc(self):
         with self.assertRaisesRegex(Failure, "NodesOfType.java, which is not part of the public API"):
-            self.link(self.site, CLUSTER.replace("Cluster", "NodesOfType") + "#javadoc")
+            self.link(self.site, CLUSTER.replace("Cluster", "running/NodesOfType") + "#javadoc")
 
     def test_an_instructors_site_shows_the_source_instead(self):
         folder = Path(self.enterContext(tempfile.TemporaryDirectory()))

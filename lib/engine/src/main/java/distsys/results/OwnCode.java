@@ -14,8 +14,8 @@ import java.util.Objects;
 /** Decides, without recording anything, whether the debugger has code to show. */
 public final class OwnCode {
 
-    public static final String NOT_REPEATABLE = "debug() repeats a run to record its lines, and a live run or a saved trace cannot be repeated;"
-            + " use cluster(…).run(…) or cluster(…).replay(trace)";
+    public static final String NOT_REPEATABLE = "debug() repeats a run to record its lines,"
+            + " and a live run or a saved trace cannot be repeated; use cluster(…).run(…) or cluster(…).replay(trace)";
     private static final String NO_SOURCE = "the source of these nodes is not known: debug() shows classes that you define in a cell,"
             + " but not those of the library; for a Maven or Gradle project, see -javaagent in docs/own-protocol.md";
 

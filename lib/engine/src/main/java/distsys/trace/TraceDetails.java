@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 /**
  * What an engine knows about a run beyond its events: who the clients are, the class of each node, when each timer was due, why each
  * message was lost, and which were duplicates. Runs record these among the {@linkplain Trace#settings settings}, so they are no part
- * of the digest and every format carries them. Classes, timers and losses are left out with the nodes' fields. A trace may lack any of them,
- * and an entry that cannot be read counts as missing.
+ * of the digest and every format carries them. Classes, timers and losses are left out with the nodes' fields. A trace may lack any of
+ * them, and an entry that cannot be read counts as missing.
  *
  * <ul>
  *   <li>{@code client nodes} has their names: {@code Ann Bob}.

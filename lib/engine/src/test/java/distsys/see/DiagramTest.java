@@ -63,7 +63,7 @@ class DiagramTest {
 
     @Test @DisplayName("one partition is one tear, between its sides")
     void oneTear() throws Exception {
-        SpaceTime picture = of("r0 r1 Ann Bob", "0 0 - cut - - r0 Ann / r1 Bob\n1 9 r0 log - - \"alone\"\n");
+        SpaceTime picture = of("r0 r1 Ann Bob", "# client nodes: Ann Bob\n0 0 - cut - - r0 Ann / r1 Bob\n1 9 r0 log - - \"alone\"\n");
         Measured drawn = measured(picture);
         assertEquals(List.of("Ann", "r0", "r1", "Bob"), drawn.labels("head"));
         assertEquals(1, drawn.tears.size());

@@ -45,7 +45,7 @@ class TraceTest {
                 assertThrows(IllegalArgumentException.class, () -> Trace.parse("hello")).getMessage());
         String cut = text.substring(0, text.indexOf(" start ")) + "\n";
         String message = assertThrows(IllegalArgumentException.class, () -> Trace.parse(cut)).getMessage();
-        assertEquals("line 19 of the trace cannot be read (an event has at least six columns): 0 0.000000 n0", message);
+        assertEquals("line 20 of the trace cannot be read (an event has at least six columns): 0 0.000000 n0", message);
         String json = assertThrows(IllegalArgumentException.class, () -> TraceJson.read("{\"format\": 1")).getMessage();
         assertTrue(json.startsWith("the trace is not JSON: line 1, column 13: "), json);
         assertEquals("this JSON is not a trace: it lacks \"format\": \"distsys trace 1\"",

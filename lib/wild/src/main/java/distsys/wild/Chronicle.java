@@ -166,7 +166,7 @@ final class Chronicle {
         Belief before = beliefs.get(who.index()).get(whom);
         if (before == null || before.status != Word.SUSPECT) return;
         beliefs.get(who.index()).remove(whom);
-        change(who, add(Kind.LOG, who, "(" + whom.name() + " refutes; when this member hears of it, its log does not say)", now));
+        change(who, add(Kind.LOG, who, "(" + whom.name() + " refutes; the log does not say when this member learns that)", now));
     }
 
     /** Something was done to these members: {@code does} says what, {@code payload} what stands in the trace. */

@@ -139,7 +139,8 @@ class BroadcastFaultsTest {
                     .names("n0", "n1", "n2", "n3", "west", "east").latency(Lab.uniform(Lab.ms(50), Lab.ms(100)))
                     .partition(Lab.seconds(1), Lab.ms(3_400), 0, 1, 4).seed(6).run(Lab.seconds(9));
             // The saved incident has no TraceDetails.
-            assertEquals(again.trace().toText().replaceAll("(?m)^# (node classes|timers due|lost because).*\\n", ""), Incident.text());
+            assertEquals(again.trace().toText().replaceAll("(?m)^# (client nodes|node classes|timers due|lost because).*\\n", ""),
+                    Incident.text());
             assertEquals(List.of(13), Spread.of(Incident.trace(), 4).lost());
             assertEquals(118, ExitExercise.fatal(Incident.trace(), 13));
         }

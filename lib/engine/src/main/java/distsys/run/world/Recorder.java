@@ -230,9 +230,9 @@ public final class Recorder {
         if (looksAt(event)) losses.put(event, reason);
     }
 
-    /** Notes which duplicate of its message has arrived in this event. A run whose text is deferred is not meant for a replay. */
+    /** Notes which duplicate of its message has arrived in this event. */
     public void duplicate(long event, int nth) {
-        if (log == null && event < events.size()) duplicates.put(event, nth);
+        if (event < events.size()) duplicates.put(event, nth);
     }
 
     /** The node's fields are gone, with the {@code event} of its crash; what is on its disk stays. */
