@@ -345,6 +345,18 @@ class LaterDownloadsTest extends QuickWeek {
         assertEquals("12", totals().get("Ann"));
     }
 
+    @Test void theAdviceToUseTheWorksheetsTimeLeadsToIt() throws Exception {
+        inMoodle("Ann_11", 10);
+        grade(1, "--students", worksheet("2026-12-19 19:00"), "--exercise", CLOCK, "--due", DUE,
+                "--time-zone", "UTC");
+        String byWorksheet = totals().get("Ann");
+        grade(1, "--handed-in", "Ann=2026-12-23T10:00");
+        String advice = "Ann/" + CLOCK + "=2026-12-19T19:00";
+        assertHas(grade(1, "--handed-in", "Ann/" + CLOCK + "=2026-12-19T10:00"), advice);
+        grade(1, "--handed-in", advice);
+        assertEquals(byWorksheet, totals().get("Ann"));
+    }
+
     @Test void inOneCommandATimeForAllSparesTheExerciseThatHasItsOwn() throws Exception {
         annHandsIn("", Map.of(CLOCK, 7, LOCK, 10));
         canvas(0);
@@ -402,7 +414,7 @@ class LaterDownloadsTest extends QuickWeek {
         assertEquals("17", totals().get("Ann"));
         assertHas(grade(64, "--handed-in", "Ann/15-lok=2026-12-20"), LOCK);
         assertHas(grade(64, "--handed-in", "Ann/lock=2026-12-20"), "exercise");
-        assertHas(grade(64, "--handed-in", "Ann=2026-12-20"), "more than once");
+        assertHas(grade(64, "--handed-in", "Ann=2026-12-20"), "more than one time");
         assertHas(grade(64, "--handed-in", "Ann/" + READING + "=2026-12-20"), "has no answer");
         grade(0, "--handed-in", "ann_11/" + CLOCK + "=none");
         assertEquals("18", totals().get("Ann"));

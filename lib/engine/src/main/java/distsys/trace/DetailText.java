@@ -68,7 +68,8 @@ public final class DetailText {
     static String of(Detail.Spared spared) {
         if (spared.keys().isEmpty()) return KEEPING + NO_KEYS;
         return spared.keys().stream()
-                .map(key -> key.matches("[^\\s\"]+") && !key.equals(NO_KEYS) ? key : Canon.text(key))
+                .map(key -> key.matches("[^\\s\"]+") && !key.equals(NO_KEYS)
+                        ? key : Canon.text(key))
                 .collect(Collectors.joining(" ", KEEPING, ""));
     }
 }

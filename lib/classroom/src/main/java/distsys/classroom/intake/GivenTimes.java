@@ -185,11 +185,10 @@ final class GivenTimes {
         long times = timed.stream().map(one -> latest(student, one)).distinct().count();
         if (times == 1 && !hasNewUpload) return timed;
         boolean isOneExercise = meant.stream().map(Answer::exercise).distinct().count() == 1;
-        throw WrongUse.because("--handed-in: " + student.name() + " has handed in more than once, "
-                + "so it is unclear which files you mean; " + (isOneExercise
+        throw WrongUse.because("--handed-in: " + student.name() + " has answers from more than "
+                + "one time, so it is unclear which you mean; " + (isOneExercise
                         ? "remove their times with =none in a run of its own, or use --mark"
-                        : "name the exercise, as in \"" + student.name() + "/"
-                                + timed.getFirst().exercise() + "=TIME\""));
+                        : "name the exercise: --handed-in \"" + student.name() + "/ID=TIME\""));
     }
 
     private static TreeSet<String> keys(List<Answer> answers, Predicate<Answer> which) {

@@ -205,7 +205,7 @@ public final class HandInTimes {
         times.descendingMap().forEach((exercise, time) -> {
             String who = new Target(student.name(), exercise).who();
             Tie tie = givenTimes.tie(work, exercise, time, evidence);
-            if (!(tie instanceof Tie.Taken)) warnOfLaterTime(work, who, time);
+            if (!(tie instanceof Tie.Taken)) warnOfLaterTime(work, exercise, time);
             if (tie instanceof Tie.New tied) tellAbout(work, who, tied);
         });
         // Only now is it known whether any answer is left without a time.
@@ -239,13 +239,17 @@ public final class HandInTimes {
         }
     }
 
-    private void warnOfLaterTime(StudentWork work, String who, String time) {
+    private void warnOfLaterTime(StudentWork work, String exercise, String time) {
         Student student = work.student();
         if (isListed(student) && !work.has(Source.ADDED) && work.has(Source.MOODLE)
                 && Times.at(time, week.zone()).isBefore(listed.get(student))) {
+            String later = local(listed.get(student)).toString();
+            // Removing an exercise's time would bring back the one for all.
+            boolean hidesAnother = !exercise.isEmpty() && isGivenForAll(student);
             notes.add("the worksheet has a later time for " + student.name() + " than the one that "
-                    + "you gave; to use " + local(listed.get(student)) + ", add --handed-in \""
-                    + who + "=none\".");
+                    + "you gave; to use " + later + ", add --handed-in \""
+                    + new Target(student.name(), exercise).who() + "="
+                    + (hidesAnother ? later : "none") + "\".");
         }
     }
 

@@ -17,6 +17,7 @@ public record Done(Event event, int partition, Entry message) {
 
     /** What the log says of it: {@code did 2:400–600 seven}, for 200 bytes of partition 2. */
     static String line(int partition, Entry message) {
-        return "did " + partition + ":" + message.offset() + "–" + message.next() + " " + message.text();
+        return "did " + partition + ":" + message.offset() + "–" + message.next()
+                + " " + message.text();
     }
 }

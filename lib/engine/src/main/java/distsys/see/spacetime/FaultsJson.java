@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** A run's faults for {@code live/reading.js}, which neither pairs them nor reads their payloads. */
+/** A run's faults for {@code live/reading.js}, which neither pairs them nor reads payloads. */
 public final class FaultsJson {
 
     private static final Set<Kind> WORDED =
@@ -25,9 +25,9 @@ public final class FaultsJson {
     private FaultsJson() {}
 
     /**
-     * Two lists. The first has each fault: the numbers of its first and last event, or -1 if it does
-     * not end; a short name; a description; and for a partition, the side of each node, or -1. The
-     * second has the number and the sentence of each event that needs those facts.
+     * Two lists. The first has each fault: the numbers of its first and last event, or -1 if it
+     * does not end; a short name; a description; and for a partition, the side of each node, or -1.
+     * The second has the number and the sentence of each event that needs those facts.
      *
      * @param part the events of the run that the page holds
      */
