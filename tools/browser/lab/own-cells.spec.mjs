@@ -279,43 +279,58 @@ test('another tab’s changes take neither the cursor nor the undo key', async (
   });
 });
 
+/**
+ * JupyterLab clears the undo history after it has shown the cells, but before it asks for a kernel:
+ * `initialize` in packages/docregistry/src/context.ts.
+ */
+const showForUndo = (page, lab) => Promise.all([
+  page.waitForRequest((one) => one.method() === 'POST' && one.url().includes('/api/sessions?')),
+  lab.showWithoutKernel(PATH)]);
+
 test('undoing a move or a merge keeps what has been typed since', async ({ page, lab }) => {
   lab.write(PATH, { ...lesson, cells: [lesson.cells[1], ...cellsOf(['// 1', '// 2'], 'own')] });
-  await lab.showWithoutKernel(PATH);
+  await showForUndo(page, lab);
   const sources = page.locator('.jp-Cell .cm-content', { hasText: /^\/\// });
-  async function typeAndUndo(cell, typed) {
-    await cell.locator('.cm-content').press('ControlOrMeta+End');
-    await page.keyboard.type(typed);
-    await page.keyboard.press('Escape');
-    await expect(cell).toBeFocused();
-    await page.keyboard.press('z');
+  /** JupyterLab updates the classes that its shortcuts depend on only in the next frame. */
+  async function command(at, key) {
+    await notebookCell(page, at).focus();
+    await expect(page.locator('.jp-mod-commandMode:not(.jp-mod-readWrite) .jp-mod-active:focus'))
+      .toHaveAttribute('data-windowed-list-index', `${at}`);
+    await page.keyboard.press(key);
   }
-  await notebookCell(page, 1).focus();
-  await page.keyboard.press('Control+Shift+ArrowDown');
+  async function press(at, key, expected) {
+    await command(at, key);
+    await expect(sources).toHaveText(expected);
+  }
+  async function typeAndUndo(at, typed) {
+    await notebookCell(page, at).locator('.cm-content').press('ControlOrMeta+End');
+    await page.keyboard.type(typed);
+    await expect(page.locator('.jp-Notebook.jp-mod-editMode')).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(notebookCell(page, at)).toBeFocused();
+    await command(at, 'z');
+  }
+  await command(1, 'Control+Shift+ArrowDown');
   await expect(sources).toHaveText(['// 2', '// 1']);
-  await typeAndUndo(notebookCell(page, 2), '!');
+  await typeAndUndo(2, '!');
   await expect(sources).toHaveText(['// 1!', '// 2']);
-  await notebookCell(page, 1).focus();
-  await page.keyboard.press('Shift+Z');
+  await command(1, 'Shift+Z');
   await expect(sources).toHaveText(['// 2', '// 1!']);
 
   await test.step('even over two steps', async () => {
-    await notebookCell(page, 1).focus();
-    for (const [way, last] of [['Down', '// 2'], ['Up', '// 1!']]) {
-      await page.keyboard.press(`Control+Shift+Arrow${way}`);
-      // Changes within half a second are one step, and a save takes longer than that.
-      await page.waitForResponse((response) => response.request().method() === 'PUT'
-        && response.request().postDataJSON()?.content?.cells?.at(-1).source === last);
-    }
-    await typeAndUndo(notebookCell(page, 1), '+');
-    await page.keyboard.press('z');
-    await expect(sources).toHaveText(['// 2+', '// 1!']);
+    await press(1, 'Control+Shift+ArrowDown', ['// 1!', '// 2']);
+    // Changes within half a second are one step, unless an undo comes between them.
+    await press(1, 'z', ['// 2', '// 1!']);
+    await press(1, 'Shift+Z', ['// 1!', '// 2']);
+    await press(2, 'Control+Shift+ArrowUp', ['// 2', '// 1!']);
+    await typeAndUndo(1, '+');
+    await expect(sources).toHaveText(['// 1!', '// 2+']);
+    await press(1, 'z', ['// 2+', '// 1!']);
   });
 
-  await notebookCell(page, 1).focus();
-  await page.keyboard.press('Shift+M');
+  await command(1, 'Shift+M');
   await expect(sources).toHaveCount(1);
-  await typeAndUndo(notebookCell(page, 1), '?');
+  await typeAndUndo(1, '?');
   await expect(sources).toHaveText(['// 2+', '// 1!', /^\/\/ 2.*1!\?$/]);
 
   await test.step('and in the upper half of a split', async () => {
@@ -323,11 +338,10 @@ test('undoing a move or a merge keeps what has been typed since', async ({ page,
     await page.keyboard.press('Home');
     await page.keyboard.press('Control+Shift+Minus');
     await expect(sources).toHaveCount(4);
-    await typeAndUndo(notebookCell(page, 3), ' upper');
+    await typeAndUndo(3, ' upper');
     await expect(sources.nth(2)).toHaveText(/^\/\/ 2.*1!\?$/);
     await expect(sources.last()).toContainText('upper');
-    await notebookCell(page, 1).focus();
-    await page.keyboard.press('Shift+Z');
+    await command(1, 'Shift+Z');
     await expect(sources.nth(2)).toContainText('upper');
     await expect(sources.filter({ hasText: 'upper' })).toHaveCount(1);
   });
