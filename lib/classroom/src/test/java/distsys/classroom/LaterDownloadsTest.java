@@ -357,6 +357,16 @@ class LaterDownloadsTest extends QuickWeek {
         assertEquals(byWorksheet, totals().get("Ann"));
     }
 
+    @Test void aTimeForAllNeverReplacesOneThatNamesItsExercise() throws Exception {
+        annHandsIn("", Map.of(CLOCK, 7, LOCK, 10));
+        canvas(0);
+        give(0, "Ann/" + LOCK, 20);
+        String before = totals().get("Ann");
+        assertHas(grade(64, "--handed-in", "Ann=2026-12-23"), "name the exercise");
+        grade(0);
+        assertEquals(before, totals().get("Ann"));
+    }
+
     @Test void inOneCommandATimeForAllSparesTheExerciseThatHasItsOwn() throws Exception {
         annHandsIn("", Map.of(CLOCK, 7, LOCK, 10));
         canvas(0);
@@ -380,7 +390,8 @@ class LaterDownloadsTest extends QuickWeek {
         canvas(0);
         changed(write("in/Ann.ipynb", answer(LOCK, 10)), "2027-01-06T09:00:00Z");
         give(0, "Ann/" + LOCK, 29);
-        give(0, "Ann", 20);
+        give(64, "Ann", 20);
+        give(0, "Ann/" + LOCK, 20);
         assertEquals("18", totals().get("Ann"));
     }
 
@@ -414,7 +425,7 @@ class LaterDownloadsTest extends QuickWeek {
         assertEquals("17", totals().get("Ann"));
         assertHas(grade(64, "--handed-in", "Ann/15-lok=2026-12-20"), LOCK);
         assertHas(grade(64, "--handed-in", "Ann/lock=2026-12-20"), "exercise");
-        assertHas(grade(64, "--handed-in", "Ann=2026-12-20"), "more than one time");
+        assertHas(grade(64, "--handed-in", "Ann=2026-12-20"), "name the exercise");
         assertHas(grade(64, "--handed-in", "Ann/" + READING + "=2026-12-20"), "has no answer");
         grade(0, "--handed-in", "ann_11/" + CLOCK + "=none");
         assertEquals("18", totals().get("Ann"));

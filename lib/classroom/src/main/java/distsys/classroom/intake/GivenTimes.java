@@ -136,7 +136,7 @@ final class GivenTimes {
         // Mailed work comes first, since it did not arrive together with the platform's.
         List<Answer> mailed = asked.stream().filter(Answer::isMailed).toList();
         List<Answer> answers = !mailed.isEmpty() ? mailed
-                : !asked.isEmpty() ? asked : overruled(student, meant, evidence);
+                : !asked.isEmpty() ? asked : overruled(student, exercise, meant, evidence);
         String replaced = answers.stream().flatMap(one -> latest(student, one).stream())
                 .map(Given::time).findFirst().orElse("");
         boolean ofMail = !answers.isEmpty() && answers.stream().allMatch(Answer::isMailed);
@@ -173,12 +173,20 @@ final class GivenTimes {
     }
 
     /** The answers of the one hand-in that a time which no one has asked for can be about. */
-    private List<Answer> overruled(Student student, List<Answer> meant, Evidence evidence) {
+    private List<Answer> overruled(Student student, String exercise, List<Answer> meant,
+                                   Evidence evidence) {
         List<Answer> timed = meant.stream().filter(one -> covers(student, one)).toList();
         List<Answer> fresh = meant.stream()
                 .filter(one -> !covers(student, one) && !evidence.isOlder(one)).toList();
         if (timed.isEmpty()) {
             return fresh.isEmpty() ? meant : fresh;
+        }
+        // The settings would keep both times, and the one that names the exercise would not count.
+        if (exercise.isEmpty() && timed.stream().flatMap(one -> latest(student, one).stream())
+                .anyMatch(one -> !one.exercise().isEmpty())) {
+            throw WrongUse.because("--handed-in: " + student.name() + " has a time for a single "
+                    + "exercise, so it is unclear which answers you mean; name the exercise: "
+                    + "--handed-in \"" + student.name() + "/ID=TIME\"");
         }
         boolean hasNewUpload = !isForTheseFiles(of(student).getLast(), student)
                 && fresh.stream().anyMatch(one -> one.stamp().source().isPlatform());
