@@ -425,7 +425,7 @@ class LaterDownloadsTest extends QuickWeek {
         assertEquals("17", totals().get("Ann"));
         assertHas(grade(64, "--handed-in", "Ann/15-lok=2026-12-20"), LOCK);
         assertHas(grade(64, "--handed-in", "Ann/lock=2026-12-20"), "exercise");
-        assertHas(grade(64, "--handed-in", "Ann=2026-12-20"), "name the exercise");
+        assertHas(grade(64, "--handed-in", "Ann=2026-12-20"), "a single exercise");
         assertHas(grade(64, "--handed-in", "Ann/" + READING + "=2026-12-20"), "has no answer");
         grade(0, "--handed-in", "ann_11/" + CLOCK + "=none");
         assertEquals("18", totals().get("Ann"));
