@@ -143,7 +143,7 @@ class AwkwardClassTest {
     static final class WithoutJava {
         public static void main(String[] args) throws Exception {
             String home = System.setProperty("java.home", args[0]);
-            Class.forName("distsys.classroom.sandbox.Apart");
+            Class.forName("distsys.run.ProcessTree");
             System.setProperty("java.home", home);
             GradeFolder.main(args);
         }
