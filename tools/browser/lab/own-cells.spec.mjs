@@ -239,6 +239,14 @@ test('the panel uses a helper as it now reads, not as it last ran', async ({ pag
   });
 });
 
+/**
+ * JupyterLab clears the undo history after it has shown the cells, but before it asks for a kernel:
+ * `initialize` in packages/docregistry/src/context.ts.
+ */
+const showForUndo = (page, lab) => Promise.all([
+  page.waitForRequest((one) => one.method() === 'POST' && one.url().includes('/api/sessions?')),
+  lab.showWithoutKernel(PATH)]);
+
 test('another tab’s changes take neither the cursor nor the undo key', async ({ page, lab }) => {
   const [first, mine, deleted, theirs] =
     cellsOf(['// 1', '// mine', '// gone', '// theirs'], 'own');
@@ -253,7 +261,7 @@ test('another tab’s changes take neither the cursor nor the undo key', async (
     return file?.content?.cells?.slice(1).map(({ source }) => source).join() === texts.join();
   });
   await arrive(first, mine, deleted);
-  await lab.showWithoutKernel(PATH);
+  await showForUndo(page, lab);
   await notebookCell(page, 3).focus();
   await Promise.all([savedAs('// 1', '// mine'), page.keyboard.type('dd')]);
   await notebookCell(page, 2).locator('.cm-content').press('ControlOrMeta+End');
@@ -278,14 +286,6 @@ test('another tab’s changes take neither the cursor nor the undo key', async (
     await expect(sources.getByText('// ours')).toBeVisible();
   });
 });
-
-/**
- * JupyterLab clears the undo history after it has shown the cells, but before it asks for a kernel:
- * `initialize` in packages/docregistry/src/context.ts.
- */
-const showForUndo = (page, lab) => Promise.all([
-  page.waitForRequest((one) => one.method() === 'POST' && one.url().includes('/api/sessions?')),
-  lab.showWithoutKernel(PATH)]);
 
 test('undoing a move or a merge keeps what has been typed since', async ({ page, lab }) => {
   lab.write(PATH, { ...lesson, cells: [lesson.cells[1], ...cellsOf(['// 1', '// 2'], 'own')] });
@@ -349,7 +349,7 @@ test('undoing a move or a merge keeps what has been typed since', async ({ page,
 
 test('undo spares a restored cell in which another tab has typed', async ({ page, lab }) => {
   lab.write(PATH, { ...lesson, cells: [lesson.cells[1], ...cellsOf(['// 1'], 'own')] });
-  await lab.showWithoutKernel(PATH);
+  await showForUndo(page, lab);
   const cells = page.locator('.jp-Cell');
   await notebookCell(page, 1).focus();
   await page.keyboard.press('b');
