@@ -24,6 +24,7 @@ from .base.paths import DESK, NOTEBOOKS, SOLUTIONS
 from .content import contents, contract, practice, routes, worked
 from .content.notebooks import outputs
 from .content.previews import previews
+from .content.stills import html_of
 from .desk import desk, importing, progress, review, schedule
 from .install import first_start, kernel, library
 
@@ -163,7 +164,7 @@ class LessonHandler(APIHandler):
             raise HTTPError(404)
         built = nbformat.v4.reads((NOTEBOOKS / notebook).read_text(encoding="utf-8"))  # it joins each text's lines
         # The only copy of a picture's script may be in an output that is withheld.
-        pages = (output.get("data", {}).get("text/html", "") for output in outputs(built))
+        pages = map(html_of, outputs(built))
         scripts = {script["hash"]: script[0] for page in pages for script in CARRIED.finditer(page)}
         self.finish({"cells": list(previews(built.cells)), "scripts": scripts})
 

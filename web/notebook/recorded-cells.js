@@ -6,5 +6,5 @@ const PIECES = /.{1,60000}/g;
 /** Java gets only a cell's code here, so its recording takes the place of the name: tools/course/content/recordings.py. */
 export function withRecording(code, { recording } = {}) {
   const pieces = typeof recording === 'string' && recording.match(PIECES);
-  return pieces ? code.replace(/(?<=\brecorded\()"#\w+"/, () => pieces.map(piece => JSON.stringify(piece)).join(', ')) : code;
+  return pieces ? code.replace(/(?<=\brecorded\()"#[^"]+"/, () => pieces.map(piece => JSON.stringify(piece)).join(', ')) : code;
 }

@@ -94,7 +94,8 @@ function kept(cell, was, fresh) {
   const [mine, before, theirs] = [cell, was, fresh].map(one => one.metadata ?? {}), isChanged = name => !same(mine[name], before[name]);
   const entries = [...Object.entries(mine).filter(([name]) => name in theirs || isChanged(name)),
     ...Object.entries(theirs).filter(([name]) => !isChanged(name))];
-  return { ...cell, metadata: { ...Object.fromEntries(entries), ...recording(cell) } };
+  const namesTheSame = text(cell).trim().endsWith(text(fresh).trim().split('\n').at(-1));
+  return { ...cell, metadata: { ...Object.fromEntries(entries), ...recording(namesTheSame ? fresh : cell) } };
 }
 
 function offer(fresh) {

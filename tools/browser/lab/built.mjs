@@ -1,11 +1,10 @@
 // Cells from the committed notebooks, with the outputs that the build gave them.
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { expect, isFull, root } from '../fixtures.mjs';
+import { built } from '../built-notebook.mjs';
+import { expect, isFull } from '../fixtures.mjs';
 
 export const DIAGRAM = 'class="ds-trace ', VIEW = 'class="ds-view', WALK = 'ds-walk', SCRIPT = 'dsv1:';
 
-export const built = (path) => JSON.parse(readFileSync(join(root, 'notebooks', path), 'utf8'));
+export { built };
 export const clocks = built('1-the-problem/15-time-and-clocks.ipynb');
 export const html = (cell) => (cell.outputs ?? []).flatMap((output) => output.data?.['text/html'] ?? []).join('');
 

@@ -1,7 +1,8 @@
 // Compares what a notebook's cells show in the tab with what they show in the committed notebook.
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { withRecording } from '../../../web/notebook/recorded-cells.js';
+import { built } from '../built-notebook.mjs';
 import { root } from '../settings.mjs';
 
 const joined = text => Array.isArray(text) ? text.join('') : text;
@@ -12,7 +13,7 @@ export const lessons = () => readdirSync(join(root, 'notebooks'), { recursive: t
 
 /** A lesson's code cells, each with its number among all cells. A repeated check is left out, since the build keeps no report for it. */
 export function codeCells(lesson) {
-  return JSON.parse(readFileSync(join(root, 'notebooks', lesson), 'utf8')).cells
+  return built(lesson).cells
     .map((cell, number) => ({ ...cell, number, source: withRecording(joined(cell.source), cell.metadata),
       isLive: cell.metadata.tags?.includes('live') ?? false }))
     .filter(cell => cell.cell_type === 'code' && !(cell.source.startsWith('grade(') && cell.outputs.length === 0));

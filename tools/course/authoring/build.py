@@ -58,7 +58,7 @@ def build(lesson: Path, *, check: bool = False, solutions: bool = False, redraw:
     """Builds one lesson; with `check` or `solutions` nothing is written. `verifying` compares its recordings with real runs."""
     import nbformat
 
-    from ..content import check_cells, reader_note, recordings, starters, times
+    from ..content import check_cells, reader_note, recordings, starters, stills, times
     from ..content.notebooks import outputs
     from ..desk.moving_in import remember_built
     from . import assignments, pattern, references, samples
@@ -90,7 +90,7 @@ def build(lesson: Path, *, check: bool = False, solutions: bool = False, redraw:
         jvm_options = [*jvm_options, *samples.recording_options(sampling, verifying), starters.jvm_option(cells)]
         execute(fresh, target.parent, lambda cell, of: transient(f"{lesson.stem}: cell {cell} of {of}"), jvm_options, sampling, verifying)
         fresh.cells, checks = fresh.cells[:len(cells)], fresh.cells[len(cells):]
-        recordings.show(fresh.cells, checks, committed.cells if committed else ())
+        recordings.show(lessons.number_of(lesson.stem), fresh.cells, checks, committed.cells if committed else ())
         if solutions:
             outcome.problems += references.shortfalls(fresh.cells, exercises)
         references.clear_repeats(fresh.cells)
@@ -108,6 +108,8 @@ def build(lesson: Path, *, check: bool = False, solutions: bool = False, redraw:
     outcome.outputs = len(outputs(fresh))
     outcome.problems += complaints(fresh)
     keep_first_copies(fresh)  # after the complaints, because a learner who runs a cell gets the whole output
+    for output in outputs(fresh) if OURS else ():
+        stills.make_still(output)
     if solutions and committed is not None:
         outcome.problems += undeserved(fresh, committed)
     if outcome.ok and not solutions:

@@ -2,7 +2,7 @@
 
 The build cannot check these finer points of style:
 
-- Aim for at most 25 new lines between two results, and 20 lines in a collapsed helper.
+- Aim for at most 25 new lines between two results.
 - Use mistakes that a sensible person would make, and let no naive code survive into the right version. An elective may instead explain
   the protocol first, under "How it works".
 - Give the protocol's class the names that the exercise uses. Copying the page's code may pass only the exercise's early stages.

@@ -8,7 +8,7 @@ from pathlib import Path
 from ..base.failure import WRONG_USE, Failure
 from ..base.paths import NOTEBOOKS, OURS, ROOT, SYLLABUS, shown
 from ..base.steps import write_atomically
-from . import lessons, reader_note, syllabus
+from . import lessons, reader_note, stills, syllabus
 
 LESSON_LINK = re.compile(r"\[([^][]*)\]\((?:\.\./[\w-]+/)?([\w-]+)\.ipynb[^)]*\)")
 # MathJax would take the text between two amounts for a formula, but never looks across an element:
@@ -38,8 +38,9 @@ def whole_course() -> list[Path]:
 
 
 def adapted(notebook: str, present: set[str]) -> str:
-    """A link to a lesson that this course lacks becomes plain text, and dollar amounts stay text."""
+    """A link to a lesson that this course lacks becomes plain text, dollar amounts stay text, and pictures are interactive."""
     content = json.loads(notebook)
+    content["cells"] = [stills.with_html(cell) for cell in content["cells"]]
     for cell in content["cells"]:
         if cell["cell_type"] == "markdown":
             text = LESSON_LINK.sub(lambda link: link[0] if link[2] in present else link[1], reader_note.removed("".join(cell["source"])))

@@ -10,6 +10,7 @@ from .copies import pieces_of
 from .guesses import TOLD, awaited, guesses, only_asks, printed
 from .notebooks import Cell, is_collapsed, is_level, is_problem, tags, text
 from .predictions import PREDICT, REVEAL, answer_span
+from .stills import with_html
 
 SECTION = re.compile(r"^## ", re.M)
 # What these show is about the learner, or needs a kernel to be of any use.
@@ -57,6 +58,6 @@ def previews(cells: Sequence[Cell]) -> Iterator[dict[str, Any]]:
         awaits = [guess.key for guess in awaited(asked, at) if is_answer]
         asks = next((guess._asdict() for guess in asked if guess.asked == at), None)
         yield {"id": cell["id"], "source": source, "role": own, "isAnswer": is_answer,
-               "outputs": [] if PERSONAL.search(source) or own == "quiet" else cell["outputs"],
+               "outputs": [] if PERSONAL.search(source) or own == "quiet" else with_html(cell)["outputs"],
                "awaits": awaits, "guess": asks, "withholds": [] if own in ("guess", "check") else awaits}
         is_asking = bool(PREDICT.search(source) or is_asking and not REVEAL.search(source))

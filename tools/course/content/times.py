@@ -13,6 +13,7 @@ from typing import NamedTuple
 from ..base.say import progress
 from . import cores
 from .notebooks import Cell, text
+from .stills import html_of
 
 WORDS_A_MINUTE, LINES_A_MINUTE, STEP = 130, 7, 5  # a time is rounded up to a multiple of STEP minutes
 PLACEHOLDER = "@reading"
@@ -62,7 +63,7 @@ def size(cells: Sequence[Cell]) -> Size:
             pictures += prose.count("![")
         elif not about.get("jupyter", {}).get("source_hidden") and "setup" not in about.get("tags", []):
             code.append(text(cell))
-        pages = ("".join(output.get("data", {}).get("text/html", "")) for output in cell.get("outputs", []))
+        pages = map(html_of, cell.get("outputs", []))
         pictures += sum("<img" in html or 'class="ds-level' in html for html in pages)
     return Size(words, sum(bool(line.strip()) for piece in code for line in piece.splitlines()), pictures)
 

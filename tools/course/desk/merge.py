@@ -149,7 +149,7 @@ def merge(base: Sequence[Cell], mine: Sequence[Cell], theirs: Sequence[Cell], no
 
 
 def recording(cell: Cell) -> dict[str, str]:
-    """This part of the metadata goes with the source, which names it."""
+    """This part of the metadata goes with the source's last line, which names it."""
     return {name: value for name, value in cell.get("metadata", {}).items() if name == RECORDING}
 
 
@@ -158,7 +158,8 @@ def kept(cell: Cell, was: Cell, new: Cell) -> Cell:
     mine, before, theirs = (one.get("metadata", {}) for one in (cell, was, new))
     metadata = {name: value for name, value in mine.items() if name in theirs or mine.get(name) != before.get(name)}
     metadata |= {name: value for name, value in theirs.items() if mine.get(name) == before.get(name)}
-    return cell | {"metadata": metadata | recording(cell)}
+    names_the_same = text(cell).strip().endswith(text(new).strip().rpartition("\n")[2])
+    return cell | {"metadata": metadata | recording(new if names_the_same else cell)}
 
 
 def offer(new: Cell, note: dict[str, str]) -> Cell:

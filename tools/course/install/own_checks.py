@@ -1,4 +1,4 @@
-"""Compiles the exercises in an instructor's checks/ into a copy of the library's jar. See docs/own-course.md."""
+"""Compiles the exercises and figures in an instructor's checks/ into a copy of the library's jar. See docs/own-course.md."""
 
 import re
 import shutil
@@ -16,7 +16,7 @@ from ..content.java_text import without_comments
 from . import jdk
 
 EPOCH = (2025, 1, 1, 0, 0, 0)  # equal sources give an equal jar, and the grader keeps the results of an equal jar
-PACKAGES = ("distsys/exercise/", "distsys/algo/")
+PACKAGES = ("distsys/exercise/", "distsys/algo/", "distsys/figures/")
 ASKS = re.compile(r'@Asks\s*\((?:"(?:[^"\\]|\\.)*"|[^")])*?\bid\s*=\s*"([^"]+)"')
 
 
@@ -61,7 +61,8 @@ def add(library: Path, jar: Path) -> None:
             for file in sorted(Path(classes).rglob("*.class")):
                 name = file.relative_to(classes).as_posix()
                 if not name.startswith(PACKAGES):
-                    raise Failure(f"{file.stem} in {shown(CHECKS)}/ must be in a package below distsys.exercise or distsys.algo.")
+                    raise Failure(f"{file.stem} in {shown(CHECKS)}/ must be in a package below distsys.exercise, distsys.algo "
+                                  "or distsys.figures.")
                 if name in taken:
                     raise Failure(f"the library already has {name.removesuffix('.class').replace('/', '.')}; give your class another name.")
                 archive.writestr(zipfile.ZipInfo(name, EPOCH), file.read_bytes(), zipfile.ZIP_DEFLATED)

@@ -13,6 +13,7 @@ from ..content.guesses import Guess, guesses, only_asks
 from ..content.notebooks import Cell, is_collapsed, text
 from ..content.predictions import ANSWER_ENDS, ANSWER_STARTS, PREDICT, REVEAL, answer_span
 from ..content.site_text import Prose, listing
+from ..content.stills import html_of
 
 COLOURS = re.compile(r"\x1b\[[0-9;]*m")
 LIVE = '<p class="note">This cell uses real time or real processes, so its output differs from run to run and is not shown here.</p>'
@@ -37,10 +38,9 @@ def output(one: dict[str, Any]) -> str:
         return printed(joined(one["text"]))
     if one["output_type"] == "error":
         return printed("\n".join(one["traceback"]))
-    data = one["data"]
-    if "text/html" not in data:
-        return printed(joined(data.get("text/plain", "")))
-    html = joined(data["text/html"]).replace("<script>", '<script type="text/plain">')  # pictures.js starts them
+    if not (html := html_of(one)):
+        return printed(joined(one["data"].get("text/plain", "")))
+    html = html.replace("<script>", '<script type="text/plain">')  # pictures.js starts them
     html = html.replace("<img ", '<img loading="lazy" ')  # site_pages.py moves them into files
     return f'<div class="shown">{html}</div>'
 

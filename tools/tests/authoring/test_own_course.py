@@ -50,6 +50,10 @@ class OwnCourse(unittest.TestCase):
         for body, points in (('broadcast("hello");', "1 of 1"), ('send(anyPeer(), "hello");', "0 of 1")):
             (self.folder / "Greet.java").write_text(ANSWER % body)
             self.assertIn(points, self.course("grade", "Greet.java", "--exercise", "90-greet"))
+        (self.folder / "checks/Own.java").write_text(
+            "package distsys.figures.own; public class Own { public static int answer() { return 42; } }")
+        (self.folder / "draw.jsh").write_text("import static distsys.figures.own.Own.*;\nanswer()\n/exit\n")
+        self.assertIn("42", self.course("jshell", "draw.jsh"))
         (self.folder / "checks/Broken.java").write_text("class Broken {")
         self.assertIn("checks/Broken.java:1: error", self.course("grade", "Greet.java", "--exercise", "90-greet"))
 

@@ -8,6 +8,7 @@ from nbformat.v4 import new_code_cell, new_markdown_cell, new_notebook, new_outp
 from course.authoring.scripts import CARRIED, keep_first_copies
 from course.base.paths import NOTEBOOKS
 from course.content.notebooks import outputs
+from course.content.stills import html_of
 
 
 def waiting(script: str) -> str:
@@ -53,7 +54,7 @@ class FirstCopies(unittest.TestCase):
     def test_a_built_lesson_has_one_copy_of_each_script_that_its_pictures_wait_for(self):
         for file in NOTEBOOKS.glob("*/*.ipynb"):
             with self.subTest(file.name):
-                html = "".join(output.get("data", {}).get("text/html", "") for output in outputs(nbformat.read(file, as_version=4)))
+                html = "".join(map(html_of, outputs(nbformat.read(file, as_version=4))))
                 wanted = set(re.findall(r'distsys-script-wanted",\{detail:h\}\)\)\}\)\("(\w+)"', html))
                 self.assertEqual(sorted(CARRIED.findall(html)), sorted(wanted))
                 self.assertEqual(html.count('"dsv1:'), len(wanted))

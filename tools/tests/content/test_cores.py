@@ -116,9 +116,9 @@ class Recordings(unittest.TestCase):
     def test_the_cell_runs_after_the_reference_answer_and_learners_get_neither(self):
         answer, cell = recordings.to_run(lessons.parsed(self.lesson).cells)
         self.assertTrue("int secret" in answer.source and "draw(" in cell.source)
-        recordings.show(self.cells, [picture('<distsys-live name="a"><img></distsys-live>', tags=["recorded"])])
+        recordings.show("90", self.cells, [picture('<distsys-live name="a"><img></distsys-live>', tags=["recorded"])])
         self.assertEqual(recordings.unpacked(self.cells[1].metadata.recording), "a run\0<img>")
-        self.assertRegex(self.cells[1].source, r'\nrecorded\("#[0-9a-f]{8}"\)$')
+        self.assertRegex(self.cells[1].source, r'\nrecorded\("#90(-[a-z]+)+"\)$')
         self.assertNotRegex(str(self.cells), r"secret|draw\(|distsys-live")
 
     def test_each_version_of_an_edited_cell_keeps_its_own_picture(self):
@@ -126,15 +126,30 @@ class Recordings(unittest.TestCase):
                               for words, data in (("our run", "old"), ("our run, nice", "old"), ("our run", "new")))
         self.assertEqual([cell["metadata"]["recording"] for cell in merge(base, mine, theirs).cells], ["new", "old"])
 
+    def test_a_name_comes_from_the_caption_and_is_unique(self):
+        cell = new_code_cell("// Recorded: Ann’s write is lost, and then found again")
+        name = "#90-anns-write-is-lost-and-then"
+        self.assertEqual(recordings.name_of("90", cell, []), name)
+        self.assertEqual(recordings.name_of("90", cell, [name]), name + "-2")
+
+    def test_a_new_picture_under_the_same_name_reaches_the_desk(self):
+        def version(words, data):
+            source = f'// Recorded: {words}\nrecorded("#90-our-run")'
+            return [new_code_cell(source, id="c1", metadata={"recording": data})]
+
+        for words in ("our run", "our run, nice"):
+            merged = merge(version("our run", "old"), version(words, "old"), version("our run", "new"))
+            self.assertEqual([cell["metadata"]["recording"] for cell in merged.cells], ["new"])
+
     def test_a_cell_without_a_picture_is_refused(self):
         with self.assertRaisesRegex(Failure, "draws 0"):
-            recordings.show(self.cells, self.cells)
+            recordings.show("90", self.cells, self.cells)
 
     def test_another_compression_of_the_same_picture_is_no_change(self):
         data = base64.b64encode(zlib.compress(b"a run\0<img>", 0)).decode()
         old = new_code_cell(metadata={"tags": ["recorded"], "recording": data})
         for html, is_kept in (("<img>", True), ("<img new>", False)):
-            recordings.show(self.cells, [picture(html, tags=["recorded"])], [old])
+            recordings.show("90", self.cells, [picture(html, tags=["recorded"])], [old])
             self.assertEqual(self.cells[1].metadata.recording == data, is_kept)
 
     def test_all_stages_make_one_assignment_without_the_recorded_code(self):

@@ -29,13 +29,16 @@ class RecordingTest {
         assertEquals("a run", Lab.recorded(name).toString());
         CellRecordings.nextCell(null);
 
-        String notebook = "{'cells': [{}, {'metadata': {'recording': '%s'}}]}".replace('\'', '"');
+        String notebook = """
+                {"cells": [{}, {"source": ["// Recorded\\n", "recorded(\\"%s\\")"],
+                                "metadata": {"recording": "%s"}}]}""";
         Files.writeString(folder.resolve("damaged.ipynb"), "{");
         Files.writeString(folder.resolve("empty.ipynb"), "");
-        Files.writeString(folder.resolve("other.ipynb"), notebook.formatted("another"));
+        Files.writeString(folder.resolve("other.ipynb"), notebook.formatted(name + "-2", "another"));
         var missing = assertThrows(IllegalArgumentException.class, () -> CellRecordings.find(name, folder));
         assertTrue(missing.getMessage().contains("whole cell"));
-        Files.writeString(folder.resolve("renamed.ipynb"), notebook.formatted(FROM_THE_BUILD), StandardCharsets.UTF_16);
+        Files.writeString(folder.resolve("renamed.ipynb"), notebook.formatted(name, FROM_THE_BUILD), StandardCharsets.UTF_16);
+        Files.writeString(folder.resolve("renamed-edition-2.ipynb"), notebook.formatted(name, "older"));
         assertEquals(FROM_THE_BUILD, CellRecordings.find(name, folder));
     }
 

@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 record LessonOutput(String name, String text, String html) {
 
     private static final ObjectMapper JSON = new ObjectMapper();
+    /** As in tools/course/content/stills.py. */
+    private static final String INTERACTIVE = "application/vnd.distsys.picture.v1+json";
 
     /** All outputs whose HTML contains this, such as the class of a kind of picture. */
     static List<LessonOutput> containing(String part) throws IOException {
@@ -27,7 +29,8 @@ record LessonOutput(String name, String text, String html) {
                 JsonNode cells = JSON.readTree(file.toFile()).path("cells");
                 for (int i = 0; i < cells.size(); i++) {
                     for (JsonNode output : cells.get(i).path("outputs")) {
-                        String html = joined(output.path("data").path("text/html"));
+                        String html = joined(output.path("data").path("text/html"))
+                                + output.path("data").path(INTERACTIVE).path("html").asText();
                         String name = file.getFileName().toString().split("-")[0] + "-" + i;
                         if (html.contains(part)) found.add(new LessonOutput(name, joined(output.path("data").path("text/plain")), html));
                     }

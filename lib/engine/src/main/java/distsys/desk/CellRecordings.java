@@ -3,12 +3,11 @@ package distsys.desk;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
-import java.util.zip.CRC32;
 
 /**
  * Finds the packed picture that a recorded cell carries in its metadata: see tools/course/content/recordings.py.
@@ -38,8 +37,11 @@ public final class CellRecordings {
      */
     public static String find(String name, Path folder) {
         if (sent != null) return sent;
-        try (var notebooks = Files.newDirectoryStream(folder, "*.ipynb")) {
-            for (Path notebook : notebooks) {
+        try (var files = Files.list(folder)) {
+            // Shorter names first, so that a lesson comes before the copy of its earlier edition.
+            var notebooks = files.map(Path::toString).filter(file -> file.endsWith(".ipynb"))
+                    .sorted(Comparator.comparingInt(String::length).thenComparing(String::compareTo));
+            for (Path notebook : notebooks.map(Path::of).toList()) {
                 Optional<String> found = findIn(notebook, name);
                 if (found.isPresent()) return found.get();
             }
@@ -54,7 +56,7 @@ public final class CellRecordings {
             if (Files.size(notebook) > LARGEST) return Optional.empty();
             for (JsonNode cell : new ObjectMapper().readTree(notebook.toFile()).path("cells")) {
                 String packed = cell.path("metadata").path(KEY).textValue();
-                if (packed != null && nameOf(packed).equals(name)) return Optional.of(packed);
+                if (packed != null && names(cell.path("source"), name)) return Optional.of(packed);
             }
         } catch (IOException _) {
             // One damaged notebook must not hide the recordings of the others.
@@ -62,10 +64,11 @@ public final class CellRecordings {
         return Optional.empty();
     }
 
-    private static String nameOf(String packed) {
-        var checksum = new CRC32();
-        checksum.update(packed.getBytes(StandardCharsets.US_ASCII));
-        return "#%08x".formatted(checksum.getValue());
+    /** A source is a text or a list of lines: https://nbformat.readthedocs.io/en/latest/format_description.html#cell-types */
+    private static boolean names(JsonNode source, String name) {
+        String call = "recorded(\"" + name + "\")";
+        return source.asText().contains(call)
+                || source.valueStream().anyMatch(line -> line.asText().contains(call));
     }
 
     private static IllegalArgumentException missing(IOException cause) {

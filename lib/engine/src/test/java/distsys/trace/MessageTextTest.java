@@ -42,6 +42,13 @@ class MessageTextTest {
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append).toString();
     }
 
+    @Test @DisplayName("has a brief form without names and quotes")
+    void brief() {
+        assertEquals("Put(a=b, Stamp(3), [1, 2])",
+                MessageText.of("Put(key=\"a=b\", at=Stamp(time=3), seen=[1, 2])").brief());
+        assertEquals("ping", MessageText.of("\"ping\"").brief());
+    }
+
     @Test @DisplayName("says which field is missing, and which is no number or list")
     void problems() {
         MessageText read = MessageText.of("Hello(name=\"n1\")");

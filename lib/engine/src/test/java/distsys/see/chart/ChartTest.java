@@ -35,6 +35,19 @@ class ChartTest {
                 .mark(5, "minimum delay 5 ms").paper("bound", 30);
     }
 
+    @Test void seriesFromFunctionsEqualThoseFromArrays() {
+        double[] xs = {1, 3};
+        double[] ys = {2, 6};
+        var items = List.of(1, 3);
+        String line = Chart.of("t").line("a", xs, ys).svg();
+        assertEquals(line, Chart.of("t").line("a", xs, x -> 2 * x).svg());
+        assertEquals(line, Chart.of("t").line("a", items, n -> n, n -> 2 * n).svg());
+        assertEquals(Chart.of("t").points("a", xs, ys).svg(),
+                Chart.of("t").points("a", items, n -> n, n -> 2 * n).svg());
+        assertEquals(Chart.of("t").bars("a", new String[] {"1", "3"}, ys).svg(),
+                Chart.of("t").bars("a", items, String::valueOf, n -> 2 * n).svg());
+    }
+
     private static double[] sample(int n) {
         return new Random(1).doubles(n, 1, 100).toArray();
     }
