@@ -32,7 +32,7 @@ def running(port: int | None) -> Address | None:
 
 
 def trust_notebooks() -> None:
-    """Whoever runs ./course trusts this checkout: its widgets are live at once, without a Run All."""
+    """Whoever runs ./course trusts this checkout: its notebooks open without a warning."""
     import nbformat
     from nbformat.sign import NotebookNotary
     notary = NotebookNotary()

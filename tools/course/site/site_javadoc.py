@@ -15,7 +15,8 @@ BUILT = STATE / "javadoc"
 PLACE = Path("api")  # in the site
 FRAGMENT = "javadoc"  # a link to a source file that ends in #javadoc leads to the file's Javadoc
 WAY_BACK = '<p style="margin:8px"><a href="{@docRoot}/../docs/index.html">&larr; The manual</a></p>'
-GROUPS = {"What cells and tests call": "*", "The course's protocols": "distsys.algo.*"}
+GROUPS = {"What cells and tests call": "*", "The course's protocols": "distsys.algo.*",
+          "The lessons' figures": "distsys.figures*:distsys.wild.figures"}
 
 
 @cache

@@ -23,7 +23,8 @@ class HiddenCells(unittest.TestCase):
 
     def test_anything_more_is_refused(self):
         for code in ("var a = 1; draw(a)", "f();\ng();", "class A {}", "int f() { return 1; }",
-                     "class A {}\ndraw()", "a\n.b()\n.c()\n.d()", f"f({'x' * 100})"):
+                     "class A {};", "int f() { return 1; };", "class A {}\ndraw()",
+                     "a\n.b()\n.c()\n.d()", f"f({'x' * 100})"):
             self.assertEqual(len(complaints(f"// Drawing: a run\n{code}")), 1, code)
         self.assertEqual(len(complaints("draw()")), 1)
 

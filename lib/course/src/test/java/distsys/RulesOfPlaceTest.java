@@ -150,7 +150,7 @@ class RulesOfPlaceTest {
     @Tag("slow")
     @Test @DisplayName("what engines and algorithms compute with is the same on every processor: StrictMath, our own draws, no clock")
     void deterministicArithmetic() {
-        noClasses().that().resideInAnyPackage("distsys.model..", "distsys.trace..", "distsys.run.sim..", "distsys.run.search..", "distsys.run.world..", "distsys.run", "distsys.algo..", "distsys.outage..", "distsys", "distsys.running", "distsys.results")
+        noClasses().that().resideInAnyPackage("distsys.model..", "distsys.trace..", "distsys.run.sim..", "distsys.run.search..", "distsys.run.world..", "distsys.run", "distsys.algo..", "distsys.figures..", "distsys.outage..", "distsys", "distsys.running", "distsys.results")
                 .should().callMethodWhere(com.tngtech.archunit.core.domain.JavaCall.Predicates.target(
                         com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner(
                                 com.tngtech.archunit.core.domain.JavaClass.Predicates.type(System.class)))

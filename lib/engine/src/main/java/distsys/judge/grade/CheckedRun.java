@@ -181,7 +181,7 @@ final class CheckedRun implements Experiment {
     static Set<String> inheritedFields(Class<?> answer) {
         var names = new HashSet<String>();
         for (Class<?> type = answer; type != null; type = type.getSuperclass()) {
-            if (type.getName().startsWith("distsys.algo.")) for (Field field : type.getDeclaredFields()) names.add(field.getName());
+            if (Grader.isReference(type)) for (Field field : type.getDeclaredFields()) names.add(field.getName());
         }
         for (Field field : answer.getDeclaredFields()) names.remove(field.getName());
         return names;

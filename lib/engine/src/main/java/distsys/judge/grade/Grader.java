@@ -54,7 +54,7 @@ public final class Grader {
 
     /** Whether this is the library's own: where a learner's cell failed, a name can still mean the reference that the lesson imports. */
     public static boolean isReference(Class<?> answer) {
-        return answer.getPackageName().startsWith("distsys.algo.");
+        return Stream.of("distsys.algo.", "distsys.figures.", "distsys.wild.figures.").anyMatch(answer.getName()::startsWith);
     }
 
     /** No points for the library's own class. */
