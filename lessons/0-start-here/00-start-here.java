@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:5"]
+// %% [markdown] tags=["edition:6"]
 // # 00 · Start here
 //
 // **How can programs that are each correct lose an update when they work together?**
@@ -7,6 +7,7 @@
 // then another to write it back one higher.
 
 // %% tags=["setup"]
+import static distsys.figures.LostUpdateFigures.*;
 import distsys.algo.counter.*;
 import distsys.algo.counter.Store.*;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:5"]
+// %% [markdown] tags=["edition:6"]
 // # 01 · Set-up, and the CAP theorem
 //
 // **What should a server tell a customer when it cannot reach the other servers?**
@@ -46,6 +46,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.PartitionPolicyFigures.*;
 import distsys.algo.cap.*;
 import distsys.algo.cap.Replica.*;
 import distsys.algo.failure.View;

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:5"]
+// %% [markdown] tags=["edition:6"]
 // # 02 · The workbench and an echo server
 //
 // **How do you test a program whose bugs appear only when requests overlap or the network fails?**
@@ -17,6 +17,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.WorkbenchFigures.*;
 import distsys.algo.echo.*;
 import distsys.algo.glomers.*;
 import java.time.Duration;

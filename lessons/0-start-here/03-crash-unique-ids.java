@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:5"]
+// %% [markdown] tags=["edition:6"]
 // # 03 · Ids that no two machines give out
 //
 // **How can many machines give out ids, and be sure that no two are the same?**
@@ -18,6 +18,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.UniqueIdFigures.*;
 import distsys.algo.ids.*;
 import distsys.run.Fault;
 import java.time.Duration;

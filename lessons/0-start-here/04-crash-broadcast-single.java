@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:5"]
+// %% [markdown] tags=["edition:6"]
 // # 04 · Broadcast, one node
 //
 // **What must a server have done before it says *ok*?**
@@ -7,6 +7,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.SingleNodeBroadcastFigures.*;
 import distsys.algo.broadcast.*;
 import distsys.algo.broadcast.Talk.*;
 import distsys.algo.broadcast.Talk.Digest;          // this one: a trace has a Digest, too

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:5"]
+// %% [markdown] tags=["edition:6"]
 // # 05 · Broadcast, many nodes
 //
 // **How do you get one piece of news to every machine, without drowning the network in messages?**
@@ -17,6 +17,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.MultiNodeBroadcastFigures.*;
 import distsys.algo.broadcast.*;
 import distsys.algo.broadcast.Talk.*;
 import distsys.algo.broadcast.Talk.Digest;          // this one: a trace has a Digest, too

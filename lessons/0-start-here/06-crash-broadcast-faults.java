@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:4"]
+// %% [markdown] tags=["edition:5"]
 // # 06 · Broadcast when the network breaks
 //
 // **After a partition, how do the nodes get the values that they missed?**
@@ -7,6 +7,7 @@
 // different data.
 
 // %% tags=["setup"]
+import static distsys.figures.ReliableBroadcastFigures.*;
 import distsys.algo.broadcast.*;
 import distsys.algo.broadcast.Talk.*;
 import distsys.algo.broadcast.Talk.Digest;          // this one: a trace has a Digest, too

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 07 · Gossip Glomers: six challenges, fourteen targets
 //
 // An id generator, a broadcast, a counter, a log and a transactional store are each a few lines on one machine. On several machines, each
@@ -17,6 +17,7 @@
 // [`distsys.algo.glomers`](../../lib/course/src/main/java/distsys/algo/glomers/package-info.java).
 
 // %% tags=["setup"]
+import static distsys.figures.GlomersFigures.*;
 import distsys.algo.glomers.*;
 import java.time.Duration;
 

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:4"]
+// %% [markdown] tags=["edition:5"]
 // # 10 · Building blocks
 //
 // **When one machine can no longer keep up, what should we add?**
@@ -8,6 +8,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.BuildingBlockFigures.*;
 import distsys.algo.proxy.*;
 import distsys.model.Machine;
 import distsys.model.Work;

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:4"]
+// %% [markdown] tags=["edition:5"]
 // # 11 · Notes for young bloods
 //
 // **Some part of a large service is always slow or broken. How do we notice, and keep it from spoiling the rest?**
@@ -8,6 +8,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.YoungBloodsFigures.*;
 import distsys.algo.latency.*;
 import distsys.run.Distribution;
 

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:4"]
+// %% [markdown] tags=["edition:5"]
 // # 12 · Eight fallacies
 //
 // **Why does a program that passes every test on your laptop fail on a real network?**
@@ -8,6 +8,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.FallacyFigures.*;
 import distsys.algo.fallacies.*;
 import distsys.algo.fallacies.Report.*;
 import java.nio.ByteBuffer;

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:5"]
+// %% [markdown] tags=["edition:6"]
 // # 13 · RPC and threads
 //
 // **How can a client safely retry a request that may already have been carried out?**
@@ -7,6 +7,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.RpcFigures.*;
 import distsys.algo.rpc.*;
 import distsys.run.Fault;
 import java.nio.ByteBuffer;

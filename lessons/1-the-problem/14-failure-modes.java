@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:5"]
+// %% [markdown] tags=["edition:6"]
 // # 14 · Failure modes
 //
 // **What can we do if a dead server and a slow one look alike?**
@@ -7,6 +7,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.FailureModeFigures.*;
 import distsys.algo.detect.*;
 import distsys.algo.failure.*;
 import distsys.run.Distribution;

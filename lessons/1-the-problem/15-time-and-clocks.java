@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:5"]
+// %% [markdown] tags=["edition:6"]
 // # 15 · Time and clocks
 //
 // **When two events happen on different machines, how can we tell which came first?**
@@ -7,6 +7,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.ClockFigures.*;
 import distsys.algo.clock.*;
 import distsys.run.Fault;
 
@@ -14,12 +15,7 @@ lesson("15-time-and-clocks", "0.1")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a question and its answer, with the time that each speaker's watch shows
-var cat = cluster(2, AskAndAnswer::new).names("Ann", "Bob").latency(exponential(ms(5), ms(2))).skew(ms(40)).seed(7).run();
-var watches = cat.logBook().lines().stream().map(line -> line.node() + "'s watch: " + line.clock() / 1_000_000 + " ms").toList();
-cat.spaceTime().simple().withoutFields().without(e -> !e.isMessage()).between(ms(46), ms(68))
-        .mark(e -> e.type().equals("Question"), watches.get(0)).violation(e -> e.type().equals("Answer"), watches.get(1))
-        .saying(message -> message.startsWith("Question") ? "Where is the cat?" : "On the roof")
-        .title("By their watches, Bob answers before Ann has asked").subtitle("the axis shows true time, which neither of them knows")
+whereIsTheCat()
 
 // %% [markdown]
 // Ann's watch is fast, so anyone who trusts these times will conclude that the effect came before its cause. Computers have the same
@@ -57,27 +53,18 @@ knob("seed", 1, 20, seed -> talk.seed(seed).run()
 var question = "How much skew is harmless when a message takes at least 5 ms?";
 predict(question, "", "40 ms", "10 ms", "5 ms", "none")
 
-// %% jupyter={"source_hidden": true}
-// Helpers: how often Bob's line is sorted first at a given skew, and a chart of that
-double percentBobFirst(double skewMillis) {
-    return 100 * talk.skew(micros((long) (1000 * skewMillis))).seeds(1, 500)
-            .count("Bob first", run -> run.logBook().sortedByClock().lines().getFirst().node().equals("Bob")).share();
-}
-Chart wrongOrderChart(double... skews) {
-    double[] percent = Arrays.stream(skews).map(skew -> percentBobFirst(skew)).toArray();
-    var curve = chart("How often is the answer sorted before the question?").line("Bob first", skews, percent)
-            .x("largest difference between the watches (ms)").y("runs in the wrong order (%)").yFrom(0);
-    var harmless = IntStream.range(0, skews.length).filter(i -> percent[i] == 0).mapToDouble(i -> skews[i]).max();
-    return harmless.isEmpty() ? curve : curve.mark(harmless.getAsDouble(), "up to here, never");
-}
-
 // %%
-wrongOrderChart(0, 5, 8, 10, 15, 20, 30, 40)   // skews in ms; 500 runs for each
+double percentBobFirst(double skewMillis) {
+    var runs = talk.skew(micros((long) (1000 * skewMillis))).seeds(1, 500);
+    return 100 * runs.count("Bob first", run -> run.logBook().sortedByClock()
+            .lines().getFirst().node().equals("Bob")).share();
+}
+double[] skews = {0, 5, 8, 10, 15, 20, 30, 40};        // in ms
+wrongOrderChart(skews, skew -> percentBobFirst(skew))
 
 // %% jupyter={"source_hidden": true}
 // The answer: the largest option at which no run is in the wrong order
-var harmlessSkew = IntStream.of(40, 10, 5).filter(skew -> percentBobFirst(skew) == 0).mapToObj(skew -> skew + " ms").findFirst();
-reveal(question, harmlessSkew.orElse("none"))
+reveal(question, harmlessSkew(skew -> percentBobFirst(skew)))
 
 // %% [markdown]
 // While the question travels, Bob's watch advances by at least 5 ms. His answer can be sorted first only if his watch was even further
@@ -145,9 +132,8 @@ stepped.logBook().lines().forEach(line -> System.out.println(line.text()));
 //
 // Three processes say hello to each other now and then. Call A's first receipt *y*. Which events could have influenced it?
 
-// %% jupyter={"source_hidden": true}
-// Helper: a process that says hello to a random other one now and then
-class Chatter extends Node<Chatter.Msg> {
+// %%
+class Chatter extends Node<Chatter.Msg> {      // says hello to someone now and then
     sealed interface Msg {}
     record Tick() implements Msg {}
     record Hello() implements Msg {}
@@ -159,19 +145,6 @@ class Chatter extends Node<Chatter.Msg> {
         send(anyPeer(), new Hello());
         after(ms(20 + random().nextInt(40)), new Tick());
     }
-}
-
-// %% jupyter={"source_hidden": true}
-// Helper: pastAndFuture(run) selects the first receipt at A, and names an earlier event that is concurrent with it
-SpaceTime pastAndFuture(Run<?> run) {
-    var picture = run.spaceTime().title("Click an event to see its past and its future");
-    var receipts = run.trace().ofKind(Kind.DELIVER);
-    Event b = receipts.stream().filter(e -> e.node().index() == 0).findFirst().orElse(null);
-    if (b == null) return picture;
-    return receipts.stream().filter(a -> a.time() < b.time() && run.causality().concurrent(a, b)).findFirst()
-            .map(a -> picture.title("x comes %d ms before y, and cannot have caused it".formatted(Math.round((b.time() - a.time()) / 1e6)))
-                    .mark(a.seq(), "x").mark(b.seq(), "y"))
-            .orElse(picture).select(b.seq());
 }
 
 // %%
@@ -212,47 +185,6 @@ pastAndFuture(chat)
 // Nothing here calls for seconds, so what if each process simply counts its events? Let's try that on a run of eight events. B's fourth
 // event is called b4, and so on.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: the same eight events, stamped by any clock, and their picture
-class Scripted extends Node<Object> {
-    record Step(int atMillis, String to) {}                        // to: the receiver, or "" for a local step
-    record Message(Object stamp) {}
-    final transient UnaryOperator<Object> clock;                   // from the arriving stamp, or null, to the event's stamp
-    int events;
-
-    Scripted(LogicalClock counter) { clock = stamp -> stamp == null ? counter.tick() : counter.receive((Long) stamp); }
-    @SuppressWarnings("unchecked") Scripted(IntFunction<CausalClock> ofProcess) {
-        CausalClock vector = ofProcess.apply(id().index());
-        clock = stamp -> stamp == null ? vector.tick() : vector.receive((List<Integer>) stamp);
-    }
-    @Override protected void start() {
-        var script = List.of(List.of(new Step(8, "B"), new Step(34, "")),
-                List.of(new Step(3, ""), new Step(10, ""), new Step(27, "C")), List.of(new Step(22, "")));
-        for (Step step : script.get(id().index())) after(ms(step.atMillis()), step);
-    }
-    @Override protected void receive(NodeId from, Object msg) {
-        Object stamp = clock.apply(msg instanceof Message m ? m.stamp() : null);
-        log(id().name().toLowerCase() + ++events + ": " + stamp);
-        for (NodeId peer : peers()) if (msg instanceof Step step && step.to().equals(peer.name())) send(peer, new Message(stamp));
-    }
-    static SpaceTime draw(Supplier<Scripted> process) {
-        return cluster(3, process).names("A", "B", "C").latency(constant(ms(10))).run().orThrow().spaceTime().withoutFields().toScale()
-                .without(e -> !e.isMessage() && e.kind() != Kind.LOG)
-                .saying(text -> text.replaceAll("Message\\((?:stamp=)?(.*)\\)", "stamp $1"))
-                .title("Eight events and their stamps").subtitle("each label gives an event's name and stamp");
-    }
-    static List<String> stamps(SpaceTime picture) {
-        return picture.trace().ofKind(Kind.LOG).stream().map(e -> distsys.trace.LogLine.of(e).text()).sorted().toList();
-    }
-}
-SpaceTime eightEvents(Supplier<LogicalClock> clock) {
-    var picture = Scripted.draw(() -> new Scripted(clock.get())).simple();
-    long[] stamps = Scripted.stamps(picture).stream().mapToLong(label -> Long.parseLong(label.split(": ")[1])).toArray();
-    long b4 = stamps[5], c2 = stamps[7];
-    return c2 > b4 ? picture : picture.title("A message is sent with stamp " + b4 + ", and received with stamp " + c2)
-            .violation(picture.trace().ofKind(Kind.LOG).getLast().seq(), "this stamp must be larger than " + b4);
-}
-
 // %%
 class JustCount implements LogicalClock {      // both methods return the event's stamp
     long time = 0;
@@ -280,7 +212,7 @@ eightEvents(JustCount::new)
 // %% tags=["recorded"]
 // Recorded: the eight events, stamped by a Lamport clock
 var lamportStamps = eightEvents(LamportClock::new).title("With Lamport clocks, the stamps grow along every line and every arrow");
-assert Scripted.stamps(lamportStamps).toString().equals("[a1: 1, a2: 2, b1: 1, b2: 2, b3: 3, b4: 4, c1: 1, c2: 5]");
+assert stampsIn(lamportStamps).toString().equals("[a1: 1, a2: 2, b1: 1, b2: 2, b3: 3, b4: 4, c1: 1, c2: 5]");
 lamportStamps.mark(e -> e.kind() == Kind.LOG && e.payload().contains("c2"), "C catches up: 4 + 1")
 
 // %% [markdown]
@@ -363,8 +295,8 @@ twoTwos.mark(logged.get("b2: 2").seq(), "happened before b4").mark(logged.get("a
 
 // %% tags=["recorded"]
 // Recorded: the eight events, stamped by a vector clock, with the past of b4 filled
-var vectorStamps = Scripted.draw(() -> new Scripted((int me) -> new VectorClock(3, me)));
-assert Scripted.stamps(vectorStamps).containsAll(
+var vectorStamps = eightVectors(me -> new VectorClock(3, me));
+assert stampsIn(vectorStamps).containsAll(
         List.of("a1: [1, 0, 0]", "a2: [2, 0, 0]", "b2: [0, 2, 0]", "b4: [1, 4, 0]", "c1: [0, 0, 1]", "c2: [1, 4, 2]"));
 vectorStamps.select(vectorStamps.trace().ofKind(Kind.SEND).getLast().seq())
         .title("A vector counts an event's past: b4 knows of one event at A, four at B and none at C")
@@ -549,29 +481,14 @@ class Lamport implements LogicalClock {
 // **Break it.** Must a receipt add one? The receiver already takes the larger number. Let's search random runs for an effect that is sorted
 // before its cause. (`Traffic` is a process that takes local steps, sends messages at random, and logs each stamp, as in `[5]`.)
 
-// %% jupyter={"source_hidden": true}
-// Helper: searchForInversion(clock, seeds) shows the shortest run whose total order contradicts happened-before, if there is one
-Object searchForInversion(Supplier<LogicalClock> clock, int seeds) {
-    var runs = cluster(2, Traffic.with(clock, 20)).latency(uniform(ms(5), ms(15))).until(ms(60)).seeds(1, seeds);
-    var count = runs.count("runs with an effect sorted before its cause", run -> Stamps.inversions(run.trace()) > 0);
-    if (count.hits() == 0) return count;
-    var found = runs.shortest(run -> Stamps.inversions(run.trace()) > 0);
-    var picture = found.spaceTime().title("The total order puts an effect before its cause")
-            .subtitle("the shortest of " + count.hits() + " such runs among " + seeds + "; stamps are in square brackets").withArguments();
-    var order = Stamps.totalOrder(found.trace());
-    for (int late = 1; late < order.size(); late++) {
-        for (int early = 0; early < late; early++) {
-            Event cause = order.get(late).event(), effect = order.get(early).event();
-            if (!found.causality().before(cause, effect)) continue;
-            return picture.mark(cause.seq(), "the cause is sorted second").violation(effect.seq(), "its effect is sorted first");
-        }
-    }
-    return picture;
-}
-
 // %%
 class NoPlusOne extends Lamport {
     public long receive(long stamp) { return time = Math.max(time, stamp); }
+}
+Object searchForInversion(Supplier<LogicalClock> clock, int seeds) {
+    var two = cluster(2, Traffic.with(clock, 20))    // 20 messages per second
+            .latency(uniform(ms(5), ms(15))).until(ms(60));
+    return shortestInversion(two, seeds);
 }
 searchForInversion(NoPlusOne::new, 700)              // try Lamport::new
 
@@ -590,22 +507,18 @@ var guess = "Each process sends one message per second. "
         + "How many pairs with C(a) < C(b) are really ordered?";
 predict(guess, "", "nearly all", "about half", "one in twenty")
 
-// %% jupyter={"source_hidden": true}
-// Helpers: the percentage of pairs with C(a) < C(b) for which a → b, and that number in words
-double percentOrdered(double messagesPerSecond) {
-    var runs = cluster(5, Traffic.with(Lamport::new, messagesPerSecond)).latency(uniform(ms(5), ms(15))).until(seconds(1)).seeds(1, 15);
-    return 100 * (1 - Stamps.Pairs.sum(runs.map(run -> Stamps.byClock(run.trace(), ms(100)))).concurrentShare());
-}
-String roughly(double percent) { return percent > 75 ? "nearly all" : percent > 25 ? "about half" : "one in twenty"; }
-String answerToGuess() { return roughly(percentOrdered(1)); }
-
 // %%
+double percentOrdered(double messagesPerSecond) {
+    var pairs = cluster(5, Traffic.with(Lamport::new, messagesPerSecond))
+            .latency(uniform(ms(5), ms(15))).until(seconds(1)).seeds(1, 15)
+            .map(run -> Stamps.byClock(run.trace(), ms(100)));
+    return 100 * (1 - Stamps.Pairs.sum(pairs).concurrentShare());
+}
 double[] rates = {1, 5, 20, 80};
-double[] ordered = Arrays.stream(rates).map(rate -> percentOrdered(rate)).toArray();
-System.out.println(reveal(guess, answerToGuess()));
+System.out.println(reveal(guess, roughly(percentOrdered(1))));
 chart("How often a smaller stamp really means “happened before”")
         .x("messages per second per process").y("pairs with a → b (%)")
-        .logX().yFrom(0).yTo(100).line("ordered", rates, ordered)
+        .logX().yFrom(0).yTo(100).line("ordered", rates, rate -> percentOrdered(rate))
 
 // %% [markdown]
 // The less the processes communicate, the less their stamps tell us.
@@ -671,17 +584,7 @@ answers("15-lamport-clock", "", "", "")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: one process obtains and releases the lock
-Run<?> oneEntry(int processes) {
-    return cluster(1, () -> new LamportLock(1)).with(processes - 1, () -> new LamportLock(0))
-            .names("A", "B", "C").latency(constant(ms(10))).fifo().seed(3).run();
-}
-oneEntry(3).view().title("A lock without a server")
-        .subtitle("each message shows its stamp; “outside” means not using the printer")
-        .row("logical clock", "{clock.time}").row("requests in queue", "{queue.size}").request("Request")
-        .label("Request", "Request({stamp})").label("Acknowledge", "Acknowledge({stamp})").label("Release", "Release({stamp})")
-        .note("Request", "A wants the printer. Every process puts the request into its queue, which is sorted by timestamp.")
-        .note("Acknowledge", "Later timestamps from B and C show A that no earlier request is on its way. A prints.")
-        .note("Release", "A is done. Every process removes the request from its queue.").diagram()
+lockWithoutServer()
 
 // %% [markdown]
 // Here is the lock for two processes, whose queue needs only two fields. (Any number of processes is an exercise below.) The library's
@@ -731,28 +634,8 @@ class PairLock extends Lock<PairLock.Msg> {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: two processes that each want the lock once; its properties; a run as a cluster view and as a timeline
-Cluster<PairLock> pair() { return cluster(2, () -> new PairLock(1)).names("A", "B"); }
-boolean oneOwner(Run<?> run) { return MutualExclusion.owners(run.trace()) <= 1; }
-boolean allServed(Run<?> run) { return MutualExclusion.unserved(run.trace()) == 0; }
-ClusterView lockView(Run<PairLock> run) {
-    return run.view().title("The lock, step by step").colour("phase").row("logical clock", "{clock.time}")
-            .row("my request", "{mine} | none").row("the other's request", "{theirs} | none").row("latest stamp heard", "heard")
-            .note("Request", "A process asks for the lock, with stamp {stamp}. The smaller stamp wins; a tie goes to A.")
-            .note("Acknowledge", "A process has queued the other's request, and replies with stamp {stamp}.").until("Acknowledge");
-}
-StateTimeline lockTimeline(Run<PairLock> run) {
-    var picture = run.timeline().title("Waiting for the lock, and holding it").subtitle("each message shows its stamp")
-            .messages(e -> e.type().replace("Acknowledge", "Ack") + "(" + e.message().number("stamp") + ")");
-    for (var span : run.spans("phase")) {
-        String words = Map.of("WAITING", "waits for the lock", "INSIDE", "holds it").get(span.values().get("phase"));
-        if (words != null) picture = picture.bar(span.node().name(), span.from(), span.to(), words);
-    }
-    return picture.tone("wait", "waits").tone("good", "holds");
-}
-
 // %%
+Cluster<PairLock> pair() { return cluster(2, () -> new PairLock(1)).names("A", "B"); }
 var duel = pair().latency(constant(ms(10))).fifo().seed(4).run();
 lockView(duel)
 
@@ -802,6 +685,8 @@ lockTimeline(duel)
 // Click a message to lose or delay it. A message that you delay can be overtaken, even on these FIFO links.
 
 // %%
+boolean oneOwner(Run<?> run) { return MutualExclusion.owners(run.trace()) <= 1; }
+boolean allServed(Run<?> run) { return MutualExclusion.unserved(run.trace()) == 0; }
 duel.touch().title("Which single lost message breaks the lock? Can a late one, too?")
         .check("never two owners", run -> oneOwner(run))
         .check("every request is granted", run -> allServed(run))
@@ -815,19 +700,6 @@ duel.touch().title("Which single lost message breaks the lock? Can a late one, t
 // </details>
 //
 // Now let delays vary at random, on links that are not FIFO.
-
-// %% jupyter={"source_hidden": true}
-// Helper: twoOwners(cluster, seeds) shows the shortest run with two owners, if there is one
-Object twoOwners(Cluster<PairLock> cluster, int seeds) {
-    var count = cluster.seeds(1, seeds).count("runs with two owners", run -> !oneOwner(run));
-    if (count.hits() == 0) return count;
-    var worst = cluster.seeds(1, seeds).shortest(run -> !oneOwner(run));
-    Event second = MutualExclusion.violation(worst.trace());
-    var later = worst.trace().ofKind(Kind.DELIVER).stream().filter(e -> e.type().equals("Request")).map(Event::seq).toList();
-    return worst.spaceTime().without(e -> e.seq() > second.seq() && !later.contains(e.seq())).withArguments()
-            .violation(second.seq(), "two owners").title("Two owners in " + count.hits() + " of " + seeds + " runs")
-            .subtitle("one of these runs; after the second entry, only requests that arrive late are drawn");
-}
 
 // %%
 var unordered = pair().latency(uniform(ms(1), ms(40)));        // try adding .fifo()
@@ -1115,11 +987,11 @@ grade("15-lock", QueueLock.class)
 {
     var readings = talk.seed(7).run().logBook().lines().stream().map(line -> line.clock() / 1_000_000).toList();
     assert readings.equals(List.of(80L, 58L)) && answered.isAfter(asked) : readings;
-    assert watches.equals(List.of("Ann's watch: 80 ms", "Bob's watch: 58 ms")) : watches;
-    assert harmlessSkew.orElseThrow().equals("5 ms") && percentBobFirst(40) < 50 : "the harmless skew";
+    assert Stream.of("watch: 80 ms", "watch: 58 ms").allMatch(whereIsTheCat().svg()::contains) : "the watches";
+    assert harmlessSkew(ms -> percentBobFirst(ms)).equals("5 ms") && percentBobFirst(40) < 50 : "the harmless skew";
     var timed = stepped.logBook().lines().getFirst();
     assert timed.text().equals("the job took -70 ms") && timed.time() == ms(530).toNanos() : timed;
-    assert Scripted.stamps(eightEvents(JustCount::new)).containsAll(List.of("b4: 4", "c2: 2")) : "counting alone";
+    assert stampsIn(eightEvents(JustCount::new)).containsAll(List.of("b4: 4", "c2: 2")) : "counting alone";
     assert pastAndFuture(chat).text().contains("x comes 35 ms before y") : pastAndFuture(chat).text();
     assert chat.trace().event(24).cause() < 22 && chat.trace().event(25).cause() == 22 : "C writes to A before B's message arrives";
     Event first = chat.trace().event(15), second = chat.trace().event(22), third = chat.trace().event(25);
@@ -1127,7 +999,7 @@ grade("15-lock", QueueLock.class)
     assert chat.causality().concurrent(first, second) && Math.round((second.time() - first.time()) / 1e6) == 23 : "the two sends";
     assert Stream.of(first, second, third).map(e -> e.node() + " " + Math.round(e.time() / 1e6)).toList()
             .equals(List.of("A 35", "B 58", "C 73")) : "the times in section 4";
-    var stamps = Scripted.stamps(eightEvents(Lamport::new));
+    var stamps = stampsIn(eightEvents(Lamport::new));
     assert stamps.toString().equals("[a1: 1, a2: 2, b1: 1, b2: 2, b3: 3, b4: 4, c1: 1, c2: 5]") : stamps;
     try {
         eightEvents(() -> new JustCount() { public long tick() { throw new IllegalStateException("my bug"); } });
@@ -1138,7 +1010,7 @@ grade("15-lock", QueueLock.class)
     assert searchForInversion(Lamport::new, 700) instanceof Count none && none.hits() == 0 : "an inversion";
     var tie = Stamps.totalOrder(((SpaceTime) searchForInversion(NoPlusOne::new, 700)).trace());
     assert tie.size() == 2 && tie.get(1).clock() == 1 && tie.get(0).event().time() > tie.get(1).event().time() : tie;
-    assert ordered[0] > 2 && ordered[0] < 8 && ordered[3] > 60 : Arrays.toString(ordered);
+    assert percentOrdered(1) > 2 && percentOrdered(1) < 8 && percentOrdered(80) > 60 : percentOrdered(1);
     var scalar = Stamps.Pairs.sum(cluster(4, Traffic.with(Lamport::new, 20)).until(ms(250)).seeds(1, 30)
             .map(run -> Stamps.byClock(run.trace(), seconds(1))));
     assert scalar.missed() == 0 && scalar.concurrent() > 0 : scalar;
@@ -1177,7 +1049,7 @@ grade("15-lock", QueueLock.class)
 }
 
 // %% tags=["check"] without="RULE IR2"
-assert Scripted.stamps(eightEvents(Lamport::new)).contains("c2: 2") : "IR2 is not needed";
+assert stampsIn(eightEvents(Lamport::new)).contains("c2: 2") : "IR2 is not needed";
 
 // %% tags=["check"] without="RULE 5b"
 assert everyOrder().fifo().hasViolation() : "5b is not needed";

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 16 · Snapshots
 //
 // Is the job finished? Is the system deadlocked? From where can we restart after a crash? Each answer needs the state of all machines
@@ -13,6 +13,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.SnapshotFigures.*;
 import distsys.algo.snapshot.*;
 
 lesson("16-snapshots", "0.1")

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:4"]
+// %% [markdown] tags=["edition:5"]
 // # 17 · Byzantine generals
 //
 // **How can nodes agree when some of them lie?**
@@ -7,6 +7,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.ByzantineFigures.*;
 import distsys.algo.byzantine.*;
 import distsys.see.Grid;
 

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:4"]
+// %% [markdown] tags=["edition:5"]
 // # 18 · Consistent hashing
 //
 // When data is spread over many servers, every client must work out which server has which key, even while servers come and go. Consistent
@@ -13,6 +13,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.HashRingFigures.*;
 import distsys.algo.hashing.*;
 
 lesson("18-consistent-hashing", "0.1")

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 19 · Queues and tails
 //
 // A service can be unusable although none of its servers has crashed. It is enough for them to be a little too busy, or for each to be slow
@@ -14,6 +14,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.QueueFigures.*;
 import distsys.algo.tail.*;
 import distsys.algo.tail.FrontEnd.*;
 import distsys.run.Distribution;

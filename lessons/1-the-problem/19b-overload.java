@@ -1,10 +1,11 @@
-// %% [markdown] tags=["edition:5"]
+// %% [markdown] tags=["edition:6"]
 // # 19b · Overload and metastable failure
 //
 // **Why does an outage go on after its cause has been repaired?**
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.OverloadFigures.*;
 import distsys.algo.overload.*;
 import distsys.run.Distribution;
 import distsys.run.Fault;

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 19c · Load balancing
 //
 // "Send each request to the least busy server" sounds impossible to improve on. Yet it can turn one broken server into an outage, and
@@ -13,6 +13,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.LoadBalancingFigures.*;
 import distsys.algo.routing.*;
 import distsys.model.Draws;
 import distsys.model.Keyed;

@@ -1,10 +1,11 @@
-// %% [markdown] tags=["edition:2"]
+// %% [markdown] tags=["edition:3"]
 // # 19u · Wrap-up: the problem
 //
 // **What goes wrong when programs talk over a network?**
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.FoundationsReviewFigures.*;
 import distsys.algo.clock.LamportClock;
 import distsys.algo.clock.Stamps;
 import distsys.algo.clock.Traffic;

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:5"]
+// %% [markdown] tags=["edition:6"]
 // # 20 · The Google File System
 //
 // **How can hundreds of clients append to one file that is too large for any machine?**
@@ -8,6 +8,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.GfsFigures.*;
 import distsys.Sketch;
 import distsys.algo.gfs.*;
 import distsys.run.Fault;

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:5"]
+// %% [markdown] tags=["edition:6"]
 // # 21 · MapReduce
 //
 // **How can a thousand machines share one job, when some of them are slow and others die?**
@@ -8,6 +8,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.MapReduceFigures.*;
 import distsys.algo.mapreduce.*;
 import distsys.run.Fault;
 

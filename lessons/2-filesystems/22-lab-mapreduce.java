@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:5"]
+// %% [markdown] tags=["edition:6"]
 // # 22 · Lab: the master of MapReduce
 //
 // **How does a job outlive the workers that run it?**
@@ -8,6 +8,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.MapReduceLabFigures.*;
 import distsys.algo.mapreduce.*;
 import distsys.algo.mapreduce.Protocol.*;
 import distsys.run.Fault;

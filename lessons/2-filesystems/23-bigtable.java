@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:4"]
+// %% [markdown] tags=["edition:5"]
 // # 23 · Bigtable
 //
 // **How can a table that changes all the time be kept in files that we never overwrite?**
@@ -8,6 +8,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.BigtableFigures.*;
 import distsys.algo.bigtable.*;
 import distsys.run.Fault;
 

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:5"]
+// %% [markdown] tags=["edition:6"]
 // # 24 · After GFS
 //
 // **GFS and MapReduce were built for huge files and long jobs. What must change when the work comes in millions of small pieces?**
@@ -8,6 +8,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.StorageFigures.*;
 import distsys.algo.incremental.*;
 import distsys.algo.metadata.*;
 import distsys.run.Fault;

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 25 · A log that many read
 //
 // Every click on a large website is an event that search, billing and analytics all want to see, each at its own pace. LinkedIn built
@@ -13,6 +13,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.KafkaFigures.*;
 import distsys.algo.log.*;
 import distsys.run.Fault;
 import distsys.wild.*;

@@ -1,10 +1,11 @@
-// %% [markdown] tags=["edition:2"]
+// %% [markdown] tags=["edition:3"]
 // # 29u · Wrap-up: file systems and MapReduce
 //
 // **How do many unreliable machines store and process one data set?**
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.FileSystemsReviewFigures.*;
 import distsys.algo.failover.*;
 import distsys.algo.gfs.Chunkserver;
 import distsys.algo.gfs.Data;

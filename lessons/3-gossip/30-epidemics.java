@@ -1,10 +1,11 @@
-// %% [markdown] tags=["edition:5"]
+// %% [markdown] tags=["edition:6"]
 // # 30 · Epidemics
 //
 // **How can news reach every node when no node is in charge of spreading it?**
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.EpidemicFigures.*;
 import distsys.algo.gossip.*;
 import distsys.algo.gossip.Sync.*;
 import distsys.algo.gossip.Sync.Digest;

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:5"]
+// %% [markdown] tags=["edition:6"]
 // # 31 · SWIM
 //
 // **How can every node know which of the others are alive, without asking them all?**
@@ -7,6 +7,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.SwimFigures.*;
 import distsys.algo.swim.*;
 import distsys.run.Fault;
 import distsys.run.explore.State;

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:4"]
+// %% [markdown] tags=["edition:5"]
 // # 32 · memberlist and Serf
 //
 // **Why does a cluster of healthy servers fall apart, and what does it take to keep it together?**
@@ -8,6 +8,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.MemberlistFigures.*;
 import distsys.algo.raft.Raft;
 import distsys.algo.raft.RaftClient;
 import distsys.algo.schema.*;

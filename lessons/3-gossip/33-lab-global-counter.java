@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:6"]
+// %% [markdown] tags=["edition:7"]
 // # 33 · Lab: a global counter
 //
 // **How can many servers count together, without waiting for each other and without losing a single addition?**
@@ -8,6 +8,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.CounterFigures.*;
 import distsys.algo.crdt.*;
 import distsys.algo.crdt.Asked.*;
 import distsys.algo.swim.Memberlist;

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:4"]
+// %% [markdown] tags=["edition:5"]
 // # 34 · Lab: a store that gossips
 //
 // A store without a leader can take a write at any server, even while the network is broken. But when two people write at the same time,
@@ -13,6 +13,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.GossipStoreFigures.*;
 import distsys.algo.cache.*;
 import distsys.algo.cache.Asked.*;
 import distsys.algo.hashing.Ring;

@@ -1,10 +1,11 @@
-// %% [markdown] tags=["edition:2"]
+// %% [markdown] tags=["edition:3"]
 // # 39u · Wrap-up: gossip
 //
 // **How does a cluster stay informed with no node in charge?**
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.GossipReviewFigures.*;
 import distsys.algo.gossip.*;
 import distsys.algo.swim.Memberlist;
 import distsys.algo.swim.Options;

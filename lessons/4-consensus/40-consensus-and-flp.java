@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:5"]
+// %% [markdown] tags=["edition:6"]
 // # 40 · Consensus and FLP
 //
 // **Can any consensus protocol guarantee that it will reach a decision?**
@@ -7,6 +7,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.FlpFigures.*;
 import distsys.algo.consensus.*;
 import distsys.algo.paxos.Paxos;
 import distsys.algo.register.RegisterClient;

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:5"]
+// %% [markdown] tags=["edition:6"]
 // # 41 · Commit protocols
 //
 // **How can several machines make a change together, so that either all of them make it or none does?**
@@ -8,6 +8,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.CommitFigures.*;
 import distsys.algo.commit.*;
 import distsys.run.explore.State;
 

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:4"]
+// %% [markdown] tags=["edition:5"]
 // # 42 · Paxos
 //
 // **How can servers choose one value for good, when several of them propose values and any of them may crash?**
@@ -8,6 +8,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.PaxosFigures.*;
 import distsys.algo.paxos.*;
 import distsys.run.explore.State;
 

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:4"]
+// %% [markdown] tags=["edition:5"]
 // # 43 · Paxos in practice
 //
 // Paxos fits on a page and has a proof. When engineers at Google built a database on it, they needed several thousand lines, and had to
@@ -13,6 +13,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.MultiPaxosFigures.*;
 import distsys.algo.paxos.*;
 import distsys.model.Machine;
 import distsys.model.Work;

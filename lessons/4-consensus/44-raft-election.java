@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:5"]
+// %% [markdown] tags=["edition:6"]
 // # 44 · Raft election
 //
 // **How can servers choose a leader by themselves, when they cannot tell a dead one from a slow one?**
@@ -9,6 +9,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.ElectionFigures.*;
 import distsys.algo.raft.*;
 import distsys.run.Fault;
 import distsys.run.explore.*;

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:5"]
+// %% [markdown] tags=["edition:6"]
 // # 45 · The Raft log
 //
 // **When may a leader tell a client that its write is final?**
@@ -8,7 +8,10 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.RaftLogFigures.*;
 import distsys.algo.raft.*;
+import distsys.figures.LogPicture;
+import distsys.figures.LogPicture.*;
 import distsys.run.Fault;
 import distsys.run.explore.State;
 
@@ -16,20 +19,7 @@ lesson("45-raft-log", "0.1")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a new leader repairs the seven logs of figure 7 in the Raft paper
-String[] names = {"leader", "a", "b", "c", "d", "e", "f"};
-String[] logs = {"1 1 1 4 4 5 5 6 6 6",
-        "1 1 1 4 4 5 5 6 6", "1 1 1 4", "1 1 1 4 4 5 5 6 6 6 6",
-        "1 1 1 4 4 5 5 6 6 6 7 7", "1 1 1 4 4 4 4", "1 1 1 2 2 2 3 3 3 3 3"};
-var week = cluster(logs.length, () -> new Raft(Options.PAPER.withLogs(logs)))
-        .names(names).latency(constant(ms(2))).seed(23);
-var repaired = week.client("client", c -> {
-    c.pause(ms(240));
-    new RaftClient(c, logs.length).put("x", 11);
-}).run(ms(500));
-repaired.logs("log").terms().asBlocks()
-        .at(repaired.spans("role").stream().filter(span -> span.is(Role.LEADER)).map(span -> span.from()).findFirst().orElse(ms(0)))
-        .title("A new leader is about to delete thirteen entries")
-        .subtitle("the logs before their repair; it deletes the entries marked “differs” or “extra”")
+thirteenEntriesVanish()
 
 // %% [markdown]
 // Each row is one server's log. An entry holds a client's command and the term of the leader that received it, but we show only the term.
@@ -87,14 +77,6 @@ repaired.logs("log").terms().asBlocks()
 //
 // What if the leader, n1, crashes halfway? Click one of its messages in the picture, and crash it permanently, just before or just after it
 // sends that message. Can you make Ann's entry vanish? Can you make it survive although she gets no reply?
-
-// %% jupyter={"source_hidden": true}
-// Helper: whether the latest leader has an entry
-List<Raft> servers(Run<?> run) { return run.nodes().stream().filter(Raft.class::isInstance).map(Raft.class::cast).toList(); }
-boolean isKept(Run<?> run) {
-    return servers(run).stream().filter(s -> s.role() == Role.LEADER).max(Comparator.comparing(s -> s.term()))
-            .filter(leader -> leader.log().lastIndex() > 0).isPresent();
-}
 
 // %%
 int writeAt = 300;                                     // ms
@@ -324,100 +306,41 @@ class Replica extends ReplicaState {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Drawing: one log as a row of boxes, with a frame at one index. A note that begins with ✗ is a violation, and is red
-record Row(String name, List<Integer> terms, int framed, String note) {
-    boolean isViolation() { return note.startsWith("✗"); }
-    String term(int index) { return index <= terms.size() ? "" + terms.get(index - 1) : " "; }
-    String text(int width) {
-        var boxes = IntStream.rangeClosed(1, width).mapToObj(i -> (i == framed ? "[%s]" : " %s ").formatted(term(i)));
-        return "  %-10s%s  %s".formatted(name, boxes.collect(Collectors.joining()), note).stripTrailing();
-    }
-    String html(int width) {
-        String ink = isViolation() ? "harm" : "ink", box = "text-align:center;border-radius:6px;border:2px solid ";
-        var row = new StringBuilder(cell("paper", "ink", "font-weight:600", name));
-        for (int i = 1; i <= width; i++) {
-            String tint = i > terms.size() ? "paper" : List.of("rest", "id1", "id2", "id3").get(terms.get(i - 1) % 4) + "-tint";
-            row.append(cell(tint, "ink", box + distsys.see.Card.colour(i == framed ? ink : tint), term(i)));
-        }
-        return "<tr style='background:none'>" + row + cell("paper", ink, "", note) + "</tr>";
-    }
-    static String cell(String fill, String ink, String style, String text) {
-        return "<td style='background:%s;color:%s;border:0;padding:2px 6px;text-align:left;white-space:nowrap;%s'>%s</td>"
-                .formatted(distsys.see.Card.colour(fill), distsys.see.Card.colour(ink), style, text);
-    }
-}
+// %% [markdown]
+// Our experiments start from servers with given logs. A picture shows each server as a row.
 
-// %% jupyter={"source_hidden": true}
-// Drawing: rows under a caption, and a picture of such panels
-record Panel(String caption, List<Row> rows) {
-    int width() { return rows.stream().mapToInt(r -> Math.max(r.terms().size(), r.framed())).max().orElse(0); }
-    String text() { return caption + "\n" + rows.stream().map(r -> r.text(width())).collect(Collectors.joining("\n")); }
-    String html() {
-        String indices = IntStream.rangeClosed(1, width()).mapToObj(i -> Row.cell("paper", "muted", "text-align:center", "" + i))
-                .collect(Collectors.joining());
-        return "<div style='max-width:100%;overflow-x:auto' tabindex='0'><b>" + caption + "</b><table style='border-collapse:separate;"
-                + "border-spacing:2px;table-layout:auto;margin:0;font-size:15px'><tr style='background:none;font-size:12px'>"
-                + Row.cell("paper", "muted", "", "index") + indices + "</tr>"
-                + rows.stream().map(r -> r.html(width())).collect(Collectors.joining()) + "</table></div>";
-    }
-}
-record LogPicture(String title, Panel... panels) implements distsys.see.Shown {
-    boolean isSound() { return Stream.of(panels).flatMap(panel -> panel.rows().stream()).noneMatch(Row::isViolation); }
-    public String text() { return title + "\n\n" + Stream.of(panels).map(Panel::text).collect(Collectors.joining("\n\n")); }
-    public String html() {
-        return new distsys.see.html.HtmlCard("ds-strips").title(title).subtitle("a box is a log entry, and its number is the entry's term")
-                .add("<div style='display:flex;flex-wrap:wrap;gap:16px 32px;margin-top:8px'>"
-                        + Stream.of(panels).map(Panel::html).collect(Collectors.joining()) + "</div>").html();
-    }
-}
-
-// %% jupyter={"source_hidden": true}
-// Helpers: servers with given logs, and their rows in a picture
-Replica[] replicas(String[] names, String... logs) {
+// %%
+Replica[] replicas(String[] names, String... logs) {   // "1 1 4" lists a log's terms
     var all = new Replica[names.length];
     for (int s = 0; s < all.length; s++) {
         Replica r = all[s] = new Replica();
         r.name = names[s];
         r.members = List.of(names);
-        for (String term : logs[s % logs.length].split(" ")) r.log.add(new ReplicaState.Entry(Integer.parseInt(term), "old"));
+        for (String term : logs[s % logs.length].split(" "))
+            r.log.add(new ReplicaState.Entry(Integer.parseInt(term), "old"));
         r.currentTerm = r.lastTerm();
         for (String member : names) r.nextIndex.put(member, 1);
     }
     return all;
 }
 Replica[] serversWithOneEntry(String... names) { return replicas(names, "1"); }
-Row row(Replica r, int framed, String note) { return new Row(r.name, r.log.stream().map(e -> e.term()).toList(), framed, note); }
-Panel panel(String caption, Replica[] all, Function<Replica, Row> row) { return new Panel(caption, Stream.of(all).map(row).toList()); }
-Row compared(Replica follower, Replica leader) {
-    int index = IntStream.rangeClosed(1, leader.log.size()).filter(i -> follower.termAt(i) != leader.termAt(i)).findFirst().orElse(0);
-    return row(follower, index, index == 0 ? "has all of the leader's entries" : "✗ lacks the leader's entry " + index);
-}
-LogPicture bothLogs(String title, Replica leader, Replica follower) {
-    return new LogPicture(title, new Panel("", List.of(row(leader, 0, ""), compared(follower, leader))));
-}
 
-// %% jupyter={"source_hidden": true}
-// Helpers: call sendTo until it succeeds, and draw each attempt, or only the outcome
-LogPicture sendUntilAccepted(Replica leader, Replica follower) {
-    if (!leader.isLeader) return bothLogs("The election failed", leader, follower);
-    var rows = new ArrayList<>(List.of(row(leader, 0, "")));
-    for (boolean done = false; leader.isLeader && !done; ) {
-        var request = leader.requestFor(follower);
-        var before = row(follower, 0, "").terms();
-        done = leader.sendTo(follower);
-        rows.add(new Row("request " + rows.size(), before, request.prevLogIndex(), "entry %d from term %d? %s"
-                .formatted(request.prevLogIndex(), request.prevLogTerm(), done ? "accepted" : "rejected")));
-    }
-    rows.add(compared(follower, leader));
-    String result = follower.log.equals(leader.log) ? "equals" : "still differs from";
-    return new LogPicture("After request %d, the log of %s %s the leader's".formatted(rows.size() - 2, follower.name, result),
-            new Panel("the log of " + follower.name + " as each request finds it, and at the end", rows));
+// %%
+Row row(Replica r) {
+    return new Row(r.name, r.log.stream().map(entry -> entry.term()).toList());
 }
-LogPicture outcome(LogPicture repair) {
-    Row leader = repair.panels()[0].rows().getFirst(), end = repair.panels()[0].rows().getLast();
-    var withShortNote = new Row(end.name(), end.terms(), end.framed(), end.isViolation() ? "✗" : "");
-    return new LogPicture(repair.title(), new Panel("", List.of(leader, withShortNote)));
+List<Row> rows(Replica[] all) { return Stream.of(all).map(r -> row(r)).toList(); }
+
+LogPicture sendUntilAccepted(Replica leader, Replica follower) {
+    var requests = new ArrayList<Request>();
+    for (boolean done = false; leader.isLeader && !done; ) {
+        var m = leader.requestFor(follower);
+        Row found = row(follower);
+        done = leader.sendTo(follower);
+        requests.add(new Request(found, m.prevLogIndex(), m.prevLogTerm(), done));
+    }
+    boolean areEqual = follower.log.equals(leader.log);
+    return repairSteps(row(leader), requests, row(follower), areEqual);
 }
 
 // %% [markdown]
@@ -427,8 +350,9 @@ LogPicture outcome(LogPicture repair) {
 // accepts. The slider chooses the follower.
 
 // %%
+String[] names = sevenNames(), logs = sevenLogs();     // as in the first picture
 LogPicture repair(String follower) {
-    var all = replicas(names, logs);           // the servers of the first picture
+    var all = replicas(names, logs);
     all[0].campaign(8, all);
     all[0].write("x = 11");
     return sendUntilAccepted(all[0], all[List.of(names).indexOf(follower)]);
@@ -465,7 +389,7 @@ LogPicture lateRequest() {
     s1.write("x = 2");
     s1.replicateTo(s2);                        // S2 acknowledges entries 2 and 3
     s2.accept(delayed);
-    return bothLogs("After the late request", s1, s2);
+    return bothLogs("After the late request", row(s1), row(s2));
 }
 ruleSwitch(4, () -> lateRequest()).check("S2 keeps its entries", r -> r.isSound())
 
@@ -512,8 +436,7 @@ grade("45-commit", MyCommit.class)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the seven logs
-var seven = replicas(names, logs);
-new LogPicture("Seven servers, so four votes win", panel("before the election", seven, r -> row(r, 0, "")))
+beforeElection(rows(replicas(names, logs)))
 
 // %%
 var whoCould = "Besides the leader, which of the servers a to f "
@@ -524,14 +447,14 @@ predict(whoCould, "", "only d, which has the latest term",
 // %% [markdown]
 // ### Count the votes
 
-// %% jupyter={"source_hidden": true}
-// Drawing: the votes that each server could get, and the answer to the prediction
-long votesFor(Replica r, Replica[] all) { return Stream.of(all).filter(v -> v.wouldVoteFor(r)).count(); }
-boolean canWin(Replica r, Replica[] all) { return votesFor(r, all) > all.length / 2; }
-var rivals = Stream.of(seven).skip(1).filter(r -> canWin(r, seven)).map(r -> r.name).toList();
-System.out.println(reveal(whoCould, rivals.equals(List.of("a", "c", "d")) ? "a, c and d" : "any of them"));
-new LogPicture("Who could win an election?", panel("the votes that each could get, including its own", seven,
-        r -> row(r, canWin(r, seven) ? 9 : 0, (canWin(r, seven) ? "could win: " : "cannot win: ") + votesFor(r, seven) + " of 7 votes")))
+// %%
+var seven = replicas(names, logs);
+long votesFor(Replica candidate, Replica[] all) {
+    return Stream.of(all).filter(voter -> voter.wouldVoteFor(candidate)).count();
+}
+var votes = Stream.of(seven).map(r -> votesFor(r, seven)).toList();
+System.out.println(reveal(whoCould, rivals(rows(seven), votes)));
+whoCouldWin(rows(seven), votes)
 
 // %% [markdown]
 // A winner need not have the most up-to-date log of all, only one that a majority accepts. Server a can win with the votes of b, e and f,
@@ -568,32 +491,25 @@ distsys.levels.Levels.named("count-the-copies")
 //
 // <!-- reveal -->
 
-// %% jupyter={"source_hidden": true}
-// Helper: plays these four steps on five servers, and draws the logs after each, with a frame around S1's old entry
+// %%
 LogPicture figure8(boolean copiesNewEntry) {
     var all = serversWithOneEntry("S1", "S2", "S3", "S4", "S5");
     Replica s1 = all[0], s2 = all[1], s3 = all[2], s4 = all[3], s5 = all[4];
-    Function<Replica, Row> framed = r -> row(r, r.termAt(2) == 2 ? 2 : 0, "");
     s1.campaign(2, s2, s3); s1.write("x = 1"); s1.replicateTo(s2);
-    var a = panel("(a) S1 led term 2", all, framed);
+    var a = rows(all);
     s5.campaign(3, s3, s4); s5.write("x = 2");
-    var b = panel("(b) S5 led term 3", all, framed);
+    var b = rows(all);
     s1.campaign(4, s2, s3); s1.replicateTo(s2, s3); s1.write("x = 3");
     if (copiesNewEntry) s1.replicateTo(s2, s3);
-    var c = panel((copiesNewEntry ? "(e)" : "(c)") + " S1 led term 4", all, framed);
-    var holders = Stream.of(all).filter(r -> r.termAt(2) == 2).toList();
+    var c = rows(all);
     s5.campaign(5, s2, s3, s4); s5.replicateTo(s1, s2, s3, s4);
-    var d = panel((copiesNewEntry ? "" : "(d) ") + (s5.isLeader ? "S5 wins term 5" : "S5 loses term 5"), all,
-            r -> holders.contains(r) && r.termAt(2) != 2 ? row(r, 2, "✗ overwritten") : framed.apply(r));
-    return new LogPicture("The framed entry reaches a majority, and " + (s5.isLeader ? "is overwritten anyway" : "survives"), a, b, c, d);
+    return fourSteps(List.of(a, b, c, rows(all)), copiesNewEntry, s5.isLeader);
 }
-
-// %%
 figure8(false)    // try true: S1 also copies its new entry before it crashes
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from that picture
-reveal(stored, figure8(false).isSound() ? "no: some server of every later majority has it" : "yes, even if all disks work")
+reveal(stored, canVanish(figure8(false)))
 
 // %% [markdown]
 // In (d), S5 wins and overwrites index 2 everywhere. Had S1 committed that entry in (c), it would have applied and acknowledged a write
@@ -737,7 +653,7 @@ Replica[] replacedLeader() {
 }
 ruleSwitch(2, () -> replacedLeader())
         .check("S3 keeps S2’s entry", all -> all[2].log.equals(all[1].log))
-        .show(all -> bothLogs("After S1 has tried S3", all[1], all[2]))
+        .show(all -> bothLogs("After S1 has tried S3", row(all[1]), row(all[2])))
 
 // %% [markdown]
 // Without the rule, S1 overwrites an entry that its successor may have committed. With it, S3 rejects the old term, and S1 steps down.
@@ -813,33 +729,6 @@ class Counting extends Raft {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helper: the logs of a simulated run at one instant
-Panel logsAt(String caption, distsys.trace.Trace trace, long nanos) {
-    var past = trace.events().stream().filter(e -> e.time() <= nanos).toList();
-    var rows = new ArrayList<Row>();
-    for (NodeId node : past.stream().map(Event::node).filter(Objects::nonNull).distinct().sorted().toList()) {
-        var state = trace.state(node, past.getLast().seq());
-        if (!state.containsKey("log")) continue;
-        var terms = distsys.see.text.Log.of(state.get("log")).entries().stream().map(e -> (int) e.term()).toList();
-        String leads = state.get("role").equals("LEADER") ? "leads term " + state.get("currentTerm") : "";
-        String commit = state.get("commitIndex").equals("0") ? "" : "commit index " + state.get("commitIndex");
-        rows.add(new Row(node.name(), terms, 0, leads + (leads.isEmpty() || commit.isEmpty() ? "" : ", ") + commit));
-    }
-    return new Panel(caption, rows);
-}
-
-// %% jupyter={"source_hidden": true}
-// Helpers: threeServers(server) sets up a search; stepByStep(search) draws the logs after each step of a counterexample, or the verdict
-<N extends Raft> Exploration<N> threeServers(Supplier<N> server) { return explore(3, server).settling().budget(100_000); }
-distsys.see.Shown stepByStep(Exploration<? extends Raft> search) {
-    if (search.hasError() || !search.hasViolation()) return search.verdict();
-    var found = search.finding("safe");
-    var panels = IntStream.rangeClosed(1, found.steps())
-            .mapToObj(step -> logsAt("after step " + step, found.trace(), ms(step + 1).toNanos() - 1)).toList();
-    return new LogPicture("Safety is violated after " + found.steps() + " steps", panels.toArray(Panel[]::new));
-}
-
 // %% [markdown]
 // The search starts with three empty logs. In each step one timer fires or one write arrives, possibly during a partition, and then
 // messages are delivered until none is in flight. `Safety.violation` tests the guarantees in each state. If you raise the limits, the
@@ -847,7 +736,8 @@ distsys.see.Shown stepByStep(Exploration<? extends Raft> search) {
 
 // %%
 <N extends Raft> Exploration<N> everything(Supplier<N> server) {
-    return threeServers(server).timeouts(4).cuts(2)   // cuts: partitions
+    return explore(3, server).settling().budget(100_000)
+            .timeouts(4).cuts(2)                      // cuts: partitions
             .commands(2, new Raft.Put("x", 1))
             .always("safe", s -> Safety.violation(s.nodes()).isEmpty());
 }
@@ -902,30 +792,21 @@ stepByStep(correct)
 // majority acknowledges a heartbeat, no rival can be elected in the 150 ms after the heartbeat was *sent*. That period is the lease, and
 // during it the leader answers without asking. We measure one read on five servers.
 
-// %% jupyter={"source_hidden": true}
-// Helper: readCost(how, message delay, disk delay)
-Run<Node<?>> reading(Options.Reads how, Duration network, Duration disk, int reads) {
-    var options = Options.PAPER.withNoOp(true).withReads(how);
-    var slow = IntStream.range(0, 5).mapToObj(i -> (Fault) new Fault.DiskSlow(ms(0), seconds(9), i, disk)).toList();
-    return cluster(5, () -> new Raft(options)).latency(constant(network)).faults(slow).seed(3).client("client", c -> {
+// %%
+Duration messageDelay = ms(5), diskWrite = ms(10);
+Run<?> reading(Options.Reads how, int reads) {         // one write, then the reads
+    var five = cluster(5, () -> new Raft(Options.PAPER.withNoOp(true).withReads(how)));
+    for (int s = 0; s < 5; s++)
+        five = five.fault(new Fault.DiskSlow(ms(0), seconds(9), s, diskWrite));
+    return five.latency(constant(messageDelay)).seed(3).client("client", c -> {
         c.pause(ms(625));
         var store = new RaftClient(c, 5);
         store.put("x", 1);
         for (int i = 0; i < reads; i++) store.get("x");
     }).run(seconds(1));
 }
-String readCost(Options.Reads how, Duration network, Duration disk) {
-    var run = reading(how, network, disk, 1);
-    Operation last = run.history().operations().getLast();
-    if (!last.f().equals("get") || last.outcome() != Operation.Outcome.OK) return "no answer within the run";
-    long messages = run.sent() - reading(how, network, disk, 0).sent();
-    return "%d messages, %.0f ms".formatted(messages, (last.returnedAt() - last.calledAt()) / 1e6);
-}
-
-// %%
-Duration messageDelay = ms(5), diskWrite = ms(10);
 for (var how : Options.Reads.values())
-    System.out.println(how + ": " + readCost(how, messageDelay, diskWrite));
+    System.out.println(how + ": " + costOfRead(reading(how, 0), reading(how, 1)));
 
 // %% [markdown]
 // ReadIndex needs as many messages as a read through the log, but no disk writes. With a lease, only the client's request and the reply
@@ -936,22 +817,35 @@ for (var how : Options.Reads.values())
 // lease to allow for some drift. In the next run the leader's clock slows to 30% of the correct speed. Then a partition isolates the leader
 // and a reader, while a writer changes x from 1 to 2.
 
-// %% jupyter={"source_hidden": true}
-// Helper: cutOff(how, clock speed, seed), the clients' history when the leader and the reader are isolated
+// %%
 Fault onLeader(List<? extends Node<?>> nodes, IntFunction<Fault> fault) {
-    return IntStream.range(0, 5).filter(i -> nodes.get(i) instanceof Raft r && r.role() == Role.LEADER)
-            .mapToObj(fault).findFirst().orElse(null);
-}
-History cutOff(Options.Reads how, double speed, long seed) {
-    return cluster(5, () -> new Raft(Options.PAPER.withReads(how)))
-            .client("writer", c -> { var store = new RaftClient(c, 5); store.put("x", 1); c.pause(ms(400)); store.put("x", 2); })
-            .client("reader", c -> { var store = new RaftClient(c, 5); while (true) { store.get("x"); c.pause(ms(20)); } })
-            .fault(ms(400), nodes -> onLeader(nodes, i -> new Fault.ClockDrift(ms(400), i, speed - 1)))
-            .fault(ms(450), nodes -> onLeader(nodes, i -> new Fault.Partition(ms(450), ms(1200), List.of(i, 6))))
-            .seed(seed).run(ms(1500)).history(Raft.NotLeader.class);
+    for (int s = 0; s < 5; s++)
+        if (nodes.get(s) instanceof Raft r && r.role() == Role.LEADER)
+            return fault.apply(s);
+    return null;                                       // no leader, so no fault
 }
 
 // %%
+Cluster<Node<?>> writerAndReader(Options.Reads how) {
+    return cluster(5, () -> new Raft(Options.PAPER.withReads(how)))
+            .client("writer", c -> {
+                var store = new RaftClient(c, 5);
+                store.put("x", 1); c.pause(ms(400)); store.put("x", 2);
+            }).client("reader", c -> {
+                var store = new RaftClient(c, 5);
+                while (true) { store.get("x"); c.pause(ms(20)); }
+            });
+}
+
+// %%
+History cutOff(Options.Reads how, double speed, long seed) {
+    return writerAndReader(how).seed(seed)
+            .fault(ms(400), nodes -> onLeader(nodes,
+                    s -> new Fault.ClockDrift(ms(400), s, speed - 1)))
+            .fault(ms(450), nodes -> onLeader(nodes,  // node 6 is the reader
+                    s -> new Fault.Partition(ms(450), ms(1200), List.of(s, 6))))
+            .run(ms(1500)).history(Raft.NotLeader.class);
+}
 check(cutOff(Options.Reads.LEASE,
         0.3,                                      // the clock's speed; 1.0 is correct
         1),                                       // the seed
@@ -1049,12 +943,15 @@ check(cutOff(Options.Reads.LEASE,
 
 // %% tags=["check"]
 {
+    var week = sevenServers();
+    var repaired = sevenRepaired();
+    BiPredicate<Replica, Replica[]> canWin = (r, all) -> votesFor(r, all) > all.length / 2;
     BiFunction<Panel, Integer, List<Integer>> terms = (panel, row) -> panel.rows().get(row).terms();
     Panel was = logsAt("before", repaired.trace(), 0), is = logsAt("after", repaired.trace(), repaired.trace().end());
     var deleted = IntStream.range(0, 7).mapToObj(s -> IntStream.rangeClosed(1, terms.apply(was, s).size())
-            .filter(i -> !was.rows().get(s).term(i).equals(is.rows().get(s).term(i))).count()).toList();
+            .filter(i -> was.rows().get(s).termAt(i) != is.rows().get(s).termAt(i)).count()).toList();
     assert deleted.equals(List.of(0L, 0L, 0L, 1L, 2L, 2L, 8L)) : deleted;
-    assert is.rows().stream().map(Row::terms).distinct().count() == 1 && !terms.apply(is, 6).contains(2) : is.text();
+    assert is.rows().stream().map(Row::terms).distinct().count() == 1 && !terms.apply(is, 6).contains(2) : is;
     assert Safety.logMatching(week.run(ms(1)).nodes()) : "log matching";
     assert servers(week.run(ms(500))).get(4).log().lastIndex() == 12 : "without a write, d keeps its extra entries";
     assert servers(single).stream().allMatch(s -> s.lastApplied() == 1) : "every server applies the write";
@@ -1080,21 +977,21 @@ check(cutOff(Options.Reads.LEASE,
     var replaced = replacedLeader();
     assert replaced[2].termAt(2) == 3 && !replaced[0].isLeader : "rule 2";
 
-    assert rivals.equals(List.of("a", "c", "d")) && Stream.of(seven).filter(r -> r.termAt(10) == 6).count() == 3 : "the votes";
+    assert rivals(rows(seven), votes).equals("a, c and d") && Stream.of(seven).filter(r -> r.termAt(10) == 6).count() == 3 : "the votes";
     assert Stream.of(seven).filter(v -> v.wouldVoteFor(seven[1])).map(v -> v.name).toList().equals(List.of("a", "b", "e", "f")) : "a";
-    assert Stream.of(seven).filter(r -> canWin(r, seven)).allMatch(r -> r.termAt(9) == 6) : "entry 9";
+    assert Stream.of(seven).filter(r -> canWin.test(r, seven)).allMatch(r -> r.termAt(9) == 6) : "entry 9";
     var winners = new TreeSet<>(week.until(seconds(2)).always("no leader", all -> all.stream().noneMatch(s -> s.role() == Role.LEADER))
             .seeds(1, 50).map(run -> run.nodes().stream().filter(s -> s.role() == Role.LEADER).findFirst().get().self().name()));
     assert winners.equals(Set.of("leader", "a", "c", "d")) : winners;
 
     LogPicture lost = figure8(false), kept = figure8(true);
-    assert !lost.isSound() && lost.panels()[2].rows().stream().filter(r -> r.term(2).equals("2")).count() == 3
+    assert !lost.isSound() && lost.panels()[2].rows().stream().filter(r -> r.termAt(2) == 2).count() == 3
             && terms.apply(lost.panels()[2], 2).equals(List.of(1, 2))
             && lost.panels()[3].rows().stream().allMatch(r -> r.terms().equals(List.of(1, 3))) : lost.text();
     var afterE = replicas(new String[] {"S1", "S2", "S3", "S4", "S5"}, kept.panels()[2].rows().stream()
             .map(r -> r.terms().stream().map(String::valueOf).collect(Collectors.joining(" "))).toArray(String[]::new));
     assert kept.isSound() && Stream.of(afterE).filter(r -> r.lastTerm() == 4).count() == 3
-            && Stream.of(afterE).allMatch(r -> canWin(r, afterE) == row(r, 0, "").terms().equals(List.of(1, 2, 4))) : kept.text();
+            && Stream.of(afterE).allMatch(r -> canWin.test(r, afterE) == row(r).terms().equals(List.of(1, 2, 4))) : kept.text();
     for (var both : List.of(consistency, restriction)) assert both.text().contains("holds; without the rule, it fails") : both;
 
     var found = (LogPicture) stepByStep(counting);
@@ -1108,7 +1005,7 @@ check(cutOff(Options.Reads.LEASE,
             .anyMatch(e -> e.node().index() == 0 && e.payload().contains("term=4, voteGranted=true")) : "n0's vote";
     assert correct.holds("safe") && correct.isExhaustive() : correct;
 
-    var costs = Stream.of(Options.Reads.values()).map(how -> readCost(how, ms(5), ms(10))).toList();
+    var costs = Stream.of(Options.Reads.values()).map(how -> costOfRead(reading(how, 0), reading(how, 1))).toList();
     assert costs.equals(List.of("10 messages, 40 ms", "10 messages, 20 ms", "2 messages, 10 ms")) : costs;
     for (int s = 1; s <= 5; s++) {
         assert check(cutOff(Options.Reads.LEASE, 0.3, s), linearizable(keyValue())).judgement().verdict().name().equals("FAIL") : s;

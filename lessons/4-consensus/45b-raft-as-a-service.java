@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:4"]
+// %% [markdown] tags=["edition:5"]
 // # 45b · From Raft's log to a service
 //
 // **Raft gives every server the same log. What else does it take to keep a service correct for years?**
@@ -7,6 +7,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.RaftServiceFigures.*;
 import distsys.algo.commit.*;
 import distsys.algo.paxos.Paxos;
 import distsys.algo.raft.*;

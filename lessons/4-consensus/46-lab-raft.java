@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:6"]
+// %% [markdown] tags=["edition:7"]
 // # 46 · Lab: Raft, built by you
 //
 // **Can you write a Raft that never loses what it has promised to keep?**
@@ -8,6 +8,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.RaftLabFigures.*;
 import distsys.algo.replica.Replica;
 import distsys.algo.replica.Replica.*;
 

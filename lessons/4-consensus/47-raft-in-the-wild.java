@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:5"]
+// %% [markdown] tags=["edition:6"]
 // # 47 · Raft in the wild
 //
 // **Raft makes servers agree on every write. So how can a read be out of date, and what does it cost to prevent that?**
@@ -8,6 +8,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.RealRaftFigures.*;
 import distsys.algo.placement.*;
 import distsys.algo.raft.*;
 import distsys.run.Fault;

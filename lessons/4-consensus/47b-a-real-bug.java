@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:1"]
+// %% [markdown] tags=["edition:2"]
 // # 47b · A real bug, from a seed
 //
 // **Raft has been proved correct. How do you find the bug in a library that implements it?**
@@ -8,6 +8,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.RealBugFigures.*;
 import static distsys.wild.Recordings.runOrPlay;
 import distsys.run.Fault;
 import distsys.wild.*;

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:4"]
+// %% [markdown] tags=["edition:5"]
 // # 48 · Atomic broadcast
 //
 // Copies of a database stay identical only if they apply the same changes in the same order. Atomic broadcast provides that order. You will
@@ -15,6 +15,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.AtomicBroadcastFigures.*;
 import distsys.algo.order.*;
 import distsys.run.Fault;
 

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 49 · Coordination services
 //
 // Which server is the primary? Which workers are alive? What is the current configuration? Large systems hand such questions to one small,
@@ -15,6 +15,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.CoordinationFigures.*;
 import distsys.algo.coordination.*;
 import distsys.model.Work;
 import distsys.run.Fault;

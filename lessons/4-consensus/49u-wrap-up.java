@@ -1,10 +1,11 @@
-// %% [markdown] tags=["edition:2"]
+// %% [markdown] tags=["edition:3"]
 // # 49u · Wrap-up: consensus with Raft
 //
 // **How do machines agree when some of them crash?**
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.ConsensusReviewFigures.*;
 import distsys.algo.commit.TwoPhase;
 import distsys.algo.consensus.Coin;
 import distsys.algo.consensus.Voter;

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:5"]
+// %% [markdown] tags=["edition:6"]
 // # 50 · Consistency models
 //
 // **Do the copies of your data act as one?**
@@ -7,6 +7,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.ConsistencyFigures.*;
 import distsys.algo.consistency.*;
 import distsys.algo.store.*;
 import distsys.algo.store.Customer.Habit;

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:5"]
+// %% [markdown] tags=["edition:6"]
 // # 50b · Isolation levels
 //
 // **Do transactions act as if each ran alone?**
@@ -9,6 +9,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.IsolationFigures.*;
 import distsys.algo.consistency.*;
 import distsys.algo.store.*;
 import distsys.algo.store.Customer.Habit;

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:4"]
+// %% [markdown] tags=["edition:5"]
 // # 50c · Concurrency control
 //
 // Two transactions want the same row. A database can make one of them wait, let both run and abort one, or show one of them an older
@@ -13,6 +13,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.ConcurrencyControlFigures.*;
 import distsys.algo.locking.*;
 import distsys.algo.locking.Shard.*;
 import distsys.judge.check.Verdict;

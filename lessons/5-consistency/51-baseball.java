@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:4"]
+// %% [markdown] tags=["edition:5"]
 // # 51 · Consistency explained by baseball
 //
 // **How much consistency does a reader really need?**
@@ -8,6 +8,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.BaseballFigures.*;
 import distsys.algo.session.*;
 import distsys.run.Fault;
 

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:5"]
+// %% [markdown] tags=["edition:6"]
 // # 52 · CAP and PACELC
 //
 // **What does it cost to make many copies behave like one?**
@@ -7,6 +7,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.CapFigures.*;
 import distsys.algo.store.*;
 import distsys.algo.store.Customer.Habit;
 import distsys.judge.check.Verdict;

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:4"]
+// %% [markdown] tags=["edition:5"]
 // # 53 · Highly available transactions
 //
 // **What can a transaction still promise if no server may wait for another?**
@@ -8,6 +8,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.AvailableTransactionFigures.*;
 import distsys.algo.consistency.Story;
 import distsys.algo.hat.*;
 import distsys.algo.hat.Replica.Rule;

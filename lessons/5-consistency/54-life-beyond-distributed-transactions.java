@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:4"]
+// %% [markdown] tags=["edition:5"]
 // # 54 · Life beyond distributed transactions
 //
 // **How can data on different machines stay in agreement if no transaction may span them?**
@@ -9,6 +9,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.EntityFigures.*;
 import distsys.algo.commit.TwoPhase;
 import distsys.algo.entity.*;
 

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 54b · Two stores, one truth
 //
 // A shop keeps its prices in a database, and a copy in a search index so that customers can find things. Almost every application has such
@@ -14,6 +14,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.TwoStoresFigures.*;
 import distsys.algo.outbox.*;
 import distsys.run.Fault;
 import distsys.run.explore.*;

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:4"]
+// %% [markdown] tags=["edition:5"]
 // # 55 · Eventual consistency, and apologies
 //
 // **If replicas make promises without asking each other, what do we do when they have promised too much?**
@@ -8,6 +8,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.EventualConsistencyFigures.*;
 import distsys.algo.quicksand.*;
 
 lesson("55-eventual-consistency", "0.1")

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 55b · Two people, one text
 //
 // In a shared document, your keystrokes appear instantly, even on a train with no signal. So do your colleague's, on another screen.
@@ -14,6 +14,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.SharedTextFigures.*;
 import static distsys.editors.TwoEditors.editors;
 import distsys.algo.editing.*;
 import distsys.run.explore.*;

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:5"]
+// %% [markdown] tags=["edition:6"]
 // # 56 · Dynamo and Cassandra
 //
 // **Can both sides of a partition accept writes, without losing any?**
@@ -8,6 +8,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.DynamoFigures.*;
 import distsys.Sketch;
 import distsys.algo.dynamo.*;
 import distsys.algo.dynamo.Server.*;

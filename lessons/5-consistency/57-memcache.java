@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 57 · Scaling memcache
 //
 // In 2013, Facebook's caches answered billions of requests a second, far more than its databases could have handled. But a cache is a
@@ -14,6 +14,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.MemcacheFigures.*;
 import distsys.algo.memcache.*;
 import distsys.algo.memcache.Cache.*;
 import distsys.algo.memcache.Database.*;

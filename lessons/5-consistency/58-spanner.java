@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:5"]
+// %% [markdown] tags=["edition:6"]
 // # 58 · Spanner
 //
 // **Can clocks that are never exactly right put transactions in the right order?**
@@ -9,6 +9,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.SpannerFigures.*;
 import distsys.algo.spanner.*;
 import distsys.algo.spanner.GroupLeader.*;
 import distsys.algo.spanner.Spanserver.Places;

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:5"]
+// %% [markdown] tags=["edition:6"]
 // # 59 · Replication and failover
 //
 // **How can a backup take over without losing a write, even if the server that it replaces is still alive?**
@@ -8,6 +8,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.FailoverFigures.*;
 import distsys.algo.failover.*;
 import distsys.run.Fault;
 import distsys.stores.Store;

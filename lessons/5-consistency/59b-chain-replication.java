@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:4"]
+// %% [markdown] tags=["edition:5"]
 // # 59b · Chain replication
 //
 // Raft needs five servers to survive two crashes, and its leader handles every request. Put three servers in a line instead, and they
@@ -13,6 +13,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.ChainFigures.*;
 import distsys.algo.chain.ChainServer;
 import distsys.algo.chain.ChainServer.*;
 import distsys.judge.check.txn.Model;

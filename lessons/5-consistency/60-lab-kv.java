@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:5"]
+// %% [markdown] tags=["edition:6"]
 // # 60 · Lab: a key-value store on your own Raft
 //
 // **How does a replicated log become a store that clients can trust?**
@@ -8,6 +8,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.KeyValueLabFigures.*;
 import distsys.algo.replica.*;
 import distsys.algo.replica.Calls.*;
 import distsys.run.Fault;

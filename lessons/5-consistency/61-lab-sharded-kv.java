@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:3"]
+// %% [markdown] tags=["edition:4"]
 // # 61 · Lab: a store in shards
 //
 // A replicated store survives crashes, but every request still passes through one leader. Large databases get past that limit by dividing
@@ -14,6 +14,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.ShardingLabFigures.*;
 import distsys.algo.replica.Calls.*;
 import distsys.algo.shard.*;
 import distsys.algo.shard.Controller.Change;

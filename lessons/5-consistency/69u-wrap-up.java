@@ -1,10 +1,11 @@
-// %% [markdown] tags=["edition:2"]
+// %% [markdown] tags=["edition:3"]
 // # 69u · Wrap-up: consistency and availability
 //
 // **What can a replicated store promise, and at what cost?**
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.ConsistencyReviewFigures.*;
 import distsys.algo.dynamo.Seen;
 import distsys.algo.dynamo.Server;
 import distsys.algo.store.*;

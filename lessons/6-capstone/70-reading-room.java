@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:4"]
+// %% [markdown] tags=["edition:5"]
 // # 70 · The reading room
 //
 // Sooner or later you will have to judge a system that no course has covered, from its paper or its vendor's promises. This page shows how
@@ -13,6 +13,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.ReadingRoomFigures.*;
 import distsys.room.*;
 import distsys.algo.raft.Raft;
 import distsys.algo.raft.Role;

@@ -1,4 +1,4 @@
-// %% [markdown] tags=["edition:4"]
+// %% [markdown] tags=["edition:5"]
 // # 71 · Capstone
 //
 // Until now, our checks have told you whether your code was right. For a system of your own, you must write the check yourself. This
@@ -17,6 +17,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.CapstoneFigures.*;
 import distsys.algo.hunt.*;
 import distsys.run.Fault;
 import java.time.Duration;

@@ -61,7 +61,7 @@ def build(lesson: Path, *, check: bool = False, solutions: bool = False, redraw:
     from ..content import check_cells, reader_note, recordings, starters, times
     from ..content.notebooks import outputs
     from ..desk.moving_in import remember_built
-    from . import assignments, pattern, references, samples
+    from . import assignments, hidden_cells, pattern, references, samples
     from .compare import differences, keep_pictures
     from .execute import CellFailure, execute
     from .inspection import complaints, undeserved
@@ -73,6 +73,7 @@ def build(lesson: Path, *, check: bool = False, solutions: bool = False, redraw:
     try:
         outcome.problems += pattern.complaints(lessons.read(lesson).cells) if syllabus.current().pattern else []
         fresh = lessons.read(lesson, solutions)
+        outcome.problems += hidden_cells.complaints(lessons.number_of(lesson.stem), fresh.cells) if OURS else []
         checks = check_cells.to_run(fresh.cells, recordings.to_run(lessons.parsed(lesson).cells))
         cells = check_cells.without_checks(fresh.cells)
         references.require_assignments(cells)

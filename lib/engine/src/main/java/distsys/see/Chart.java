@@ -15,7 +15,11 @@ import distsys.see.text.Numbers;
 import distsys.trace.Plural;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
+import java.util.function.DoubleUnaryOperator;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 import tech.tablesaw.api.Table;
 
 /**
@@ -186,8 +190,23 @@ public final class Chart implements Shown {
         return line(name, doubles(xs), doubles(ys));
     }
 
+    /** A line through what is measured at each x: {@code line("lost", sizes, n -> lost(n))}. */
+    public Chart line(String name, double[] xs, DoubleUnaryOperator y) {
+        return line(name, xs, Arrays.stream(xs).map(y).toArray());
+    }
+
+    /** A line with one point for each item, such as a run or an event. */
+    public <T> Chart line(String name, Collection<T> items, ToDoubleFunction<? super T> x,
+                          ToDoubleFunction<? super T> y) {
+        return line(name, doubles(items, x), doubles(items, y));
+    }
+
+    private static <T> double[] doubles(Collection<T> items, ToDoubleFunction<? super T> value) {
+        return items.stream().mapToDouble(value).toArray();
+    }
+
     private static double[] doubles(List<? extends Number> values) {
-        return values.stream().mapToDouble(Number::doubleValue).toArray();
+        return doubles(values, Number::doubleValue);
     }
 
     /**
@@ -201,6 +220,12 @@ public final class Chart implements Shown {
     /** Measured points, without a line between them. */
     public Chart points(String name, double[] xs, double[] ys) {
         return add(Kind.POINTS, name, xs, ys, null);
+    }
+
+    /** The same, with one point for each item. */
+    public <T> Chart points(String name, Collection<T> items, ToDoubleFunction<? super T> x,
+                            ToDoubleFunction<? super T> y) {
+        return points(name, doubles(items, x), doubles(items, y));
     }
 
     /** An interval around the line of the same name. */
@@ -224,6 +249,13 @@ public final class Chart implements Shown {
     /** A bar for each category; again with another name and the same categories: bars side by side. */
     public Chart bars(String name, String[] categories, double[] values) {
         return add(Kind.BARS, name, places(categories), values, null);
+    }
+
+    /** The same, with one bar for each item. */
+    public <T> Chart bars(String name, Collection<T> items, Function<? super T, String> category,
+                          ToDoubleFunction<? super T> value) {
+        String[] names = items.stream().map(category).toArray(String[]::new);
+        return bars(name, names, doubles(items, value));
     }
 
     private double[] places(String[] categories) {

@@ -21,6 +21,7 @@ import distsys.see.text.Note;
 import distsys.see.text.Words;
 import distsys.trace.Event;
 import distsys.trace.Kind;
+import distsys.trace.MessageText;
 import distsys.trace.Times;
 import distsys.trace.Trace;
 import distsys.trace.Why;
@@ -30,6 +31,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -285,6 +287,11 @@ public final class SpaceTime extends Copyable<SpaceTime> implements Shown {
         }
         return showing(new Trace(trace.settings(), trace.nodes(), events, trace.changes(), trace.clocks(), trace.digest(), trace.total()))
                 .withArguments();
+    }
+
+    /** Like {@link #saying}, but from a message's fields: {@code m -> "#" + m.number("id")}. */
+    public SpaceTime labelling(Function<MessageText, String> words) {
+        return saying(text -> words.apply(MessageText.of(text)));
     }
 
     /** Leaves out messages that do not arrive in the part that is shown, where they are beside the point; the subtitle counts what is shown. */

@@ -68,6 +68,16 @@ public record Event(long seq, long time, NodeId node, Kind kind, long cause, Nod
         return MessageText.of(payload);
     }
 
+    /** Whether it is of this kind, and about a message or timer of this {@linkplain #type type}. */
+    public boolean is(Kind kind, String type) {
+        return this.kind == kind && type().equals(type);
+    }
+
+    /** Its time in milliseconds, as a chart's axis has it. */
+    public double millis() {
+        return time / 1e6;
+    }
+
     /** True for an event that a message travelled to or from. */
     public boolean isMessage() {
         return from != null && to != null;

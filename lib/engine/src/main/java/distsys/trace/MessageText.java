@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A message taken apart again from its text in a trace: {@code Commit(transaction="a", others=[1, 2])}. {@link Event#message()} gives it.
@@ -39,6 +40,13 @@ public final class MessageText {
     /** The names of the fields, in order. */
     public Set<String> names() {
         return java.util.Collections.unmodifiableSet(fields.keySet());
+    }
+
+    /** Without the names of its fields, and without quotes: {@code Commit(a, [1, 2])}. */
+    public String brief() {
+        if (fields.isEmpty()) return plain(type);
+        return fields.values().stream().map(value -> of(value).brief())
+                .collect(Collectors.joining(", ", type + "(", ")"));
     }
 
     /** Whether there is such a field. */

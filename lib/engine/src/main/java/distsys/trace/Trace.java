@@ -180,6 +180,15 @@ public record Trace(Map<String, String> settings, List<NodeId> nodes, List<Event
         return keptOfKind(kind);
     }
 
+    /**
+     * Only those about one type of message or timer: {@code ofKind(Kind.SEND, "Vote")}.
+     *
+     * @throws IllegalArgumentException if the trace is cut off
+     */
+    public List<Event> ofKind(Kind kind, String type) {
+        return ofKind(kind).stream().filter(e -> e.type().equals(type)).toList();
+    }
+
     /** The faults among the events that were kept, each with its end, in the order in which they began. It costs a look at each event. */
     public List<FaultInterval> faults() {
         return FaultPairing.of(events);
