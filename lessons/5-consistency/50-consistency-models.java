@@ -25,12 +25,7 @@ lesson("50-consistency-models", "0.1")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: Bob is sent to the old gate
-var gate = Story.of("""
-        Ann: write gate 12
-        Ann: write gate 31
-        Bob: read gate 12
-        """);
-timeline(gate, Model.LINEARIZABLE).title("The change is confirmed, but Bob is sent to the old gate")
+sentToTheOldGate()
 
 // %% [markdown]
 // Ann works at an airport. She enters gate 12 for a flight, and later changes it to gate 31. The store confirms both writes. Only then does
@@ -157,17 +152,7 @@ grade("50-register-checker", MyChecker.class)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: one write to a register with three replicas
-sketch("A write asks a majority for its versions, then stores a newer one on a majority", "Ann", "s1", "s2 s3")
-        .icon("Ann", "person")
-        .subtitle("s1 counts itself, so one more replica makes a majority")
-        .role("s1", "coordinator").holds("s1 s2", "now v2: 31").holds("s3", "still v1: 12").follow("31")
-        .arrow("Ann", "s1", "write 31", "Ann asks any replica.")
-        .arrow("s1", "s2", "Query", "s1 asks every replica for its version.")
-        .arrow("s2", "s1", "Reply v1", "Two of three have replied, and the highest counter is 1.")
-        .arrow("s1", "s2", "Store v2: 31", "s1 sends the value to every replica, with counter 2.")
-        .lostArrow("s1", "s3", "Store v2: 31", "s3 is unreachable.")
-        .arrow("s2", "s1", "Ack", "Two of three have stored it.")
-        .arrow("s1", "Ann", "done", "The write returns. Every majority includes s1 or s2.")
+queryThenStore()
 
 // %% [markdown]
 // **Predict.** For a read, the obvious plan is to run the query phase and return the newest value. Then every read sees every completed
@@ -200,19 +185,11 @@ distsys.levels.Levels.named("which-gate")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: Bob and then Eve read during a slow write
-var newThenOld = Story.of("""
-        Ann: write gate 12
-        Ann: write gate 31 ...
-        Bob: read gate 31
-        Eve: read gate 12
-        Ann: returns
-        """);
-timeline(newThenOld, Model.LINEARIZABLE).title("Bob gets the new gate, and then Eve gets the old one")
+readsDuringAWrite()
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from that history
-reveal(question, ModelMap.of(newThenOld).verdict(Model.LINEARIZABLE) == Verdict.FAIL
-        ? "no, even if no server ever fails" : "this history does not settle it; let Bob read 31 and Eve 12")
+reveal(question, areMajoritiesEnough(newThenOld()))
 
 // %% [markdown]
 // Try to place the point of Ann's long write. Bob saw 31, so it must come before his read ends. Eve saw 12, so it must come after her read
@@ -236,8 +213,7 @@ reveal(question, ModelMap.of(newThenOld).verdict(Model.LINEARIZABLE) == Verdict.
 // each operation that it coordinates. We leave out resending lost messages, clearing away finished operations, and saving `stored` to disk,
 // which is necessary if replicas can restart.
 
-// %% jupyter={"source_hidden": true}
-// Helper: ReplicaBase, the messages and the state of a replica
+// %%
 abstract class ReplicaBase extends Node<Object> {
     record Write(long value) {}                      // between client and coordinator
     record Read() {}
@@ -257,7 +233,10 @@ abstract class ReplicaBase extends Node<Object> {
         Version result;
         Map<NodeId, Version> replies = new TreeMap<>();
         Set<NodeId> acks = new TreeSet<>();
-        Pending(NodeId client, Object request) { this.client = client; this.request = request; }
+        Pending(NodeId client, Object request) {
+            this.client = client;
+            this.request = request;
+        }
     }
     Version stored = new Version(0, "", null);       // my copy of the register
     Map<String, Pending> pending = new TreeMap<>();
@@ -315,30 +294,13 @@ class Replica extends ReplicaBase {
 // Let's replay the story from the table. When Bob reads, only s1 has Ann's 31, and afterwards s1 is cut off, so Eve has to rely on s2 and
 // s3.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: a client's write and read, a slow link, and a diagram of the reads
-int S1 = 0, S2 = 1, S3 = 2, BOB = 4;                 // clients are numbered after the replicas
-void writeAt(Client c, int replica, long value) { c.call(c.node(replica), new Replica.Write(value), seconds(10)); }
-void readAt(Client c, int replica) { c.call(c.node(replica), new Replica.Read(), seconds(10)); }
-Fault slowFromS1(Duration start, Duration length, Duration delay) {
-    return new Fault.Lag(start, start.plus(length), List.of(S1), List.of(S2, S3), delay);
+// %%
+int S1 = 0, S2 = 1, S3 = 2, BOB = 4;         // clients are numbered after the replicas
+void writeAt(Client c, int replica, long value) {
+    c.call(c.node(replica), new Replica.Write(value), seconds(10));
 }
-String inWords(String text) {
-    var message = MessageText.of(text);
-    var content = message.has("version") ? message.part("version") : message;
-    return message.type() + (content.has("value") ? " " + content.text("value").replace("null", "nothing") : "");
-}
-boolean isWriteBack(Event e) {                       // a Store of a version that another operation wrote
-    return e.type().equals("Store") && !e.message().text("op").equals(e.message().part("version").text("op"));
-}
-SpaceTime drawReads(Run<?> run) {
-    String newGate = run.trace().ofKind(Kind.SEND).stream().filter(e -> e.type().equals("Write"))
-            .map(e -> e.message().text("value")).reduce("write", (_, later) -> later);
-    var all = run.spaceTime().subtitle("the colour follows Ann’s " + newGate).follow(newGate);
-    return run.trace().ofKind(Kind.SEND).stream().filter(e -> isWriteBack(e) && !e.from().equals(e.to())).findFirst()
-            .map(e -> all.mark(e.seq(), "the write-back")).orElse(all)
-            .without(e -> e.type().equals("Wake") || e.isMessage() && e.from().equals(e.to()))
-            .rows("Bob", "s1", "s2", "s3", "Eve").between(ms(29), ms(62)).byStep().withoutFields().saying(text -> inWords(text));
+void readAt(Client c, int replica) {
+    c.call(c.node(replica), new Replica.Read(), seconds(10));
 }
 
 // %%
@@ -415,11 +377,7 @@ grade("50-register-checker", MyChecker.class)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: Bob's stale read, slid into the past
-Timeline.of("Slide Bob’s read back in time, and one order explains it", "the order: write 12, read 12, write 31", List.of(
-        new Timeline.Bar("Ann", "write gate=12", 1, 2, "", "", false),
-        new Timeline.Bar("Ann", "write gate=31", 5, 6, "", "", false),
-        new Timeline.Bar("Bob, really", "read gate→12", 7, 8, "", "", false),
-        new Timeline.Bar("Bob, as if", "read gate→12", 3, 4, "", "", false))).follow("12", "31")
+slidIntoThePast()
 
 // %% [markdown]
 // Now the read follows the write of 12, and all is well. We may slide any bar like this, as long as each client's own bars stay in
@@ -456,12 +414,7 @@ timeline(flags, Model.SEQUENTIAL).title("Can one order explain both reads?")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: Eve sees the answer, but not the question
-Timeline.of("Eve sees an answer without its question", "each operation may have caused the next", List.of(
-        new Timeline.Bar("Ann", "write question", 1, 2, "", "", false),
-        new Timeline.Bar("Bob", "read question", 3, 4, "", "", false),
-        new Timeline.Bar("Bob", "write answer", 5, 6, "", "", false),
-        new Timeline.Bar("Eve", "read answer", 7, 8, "", "", false),
-        new Timeline.Bar("Eve", "read question→nothing", 9, 10, "", "", true))).follow("question", "answer")
+answerWithoutQuestion()
 
 // %% [markdown]
 // Follow the bars in order of time, and you find a chain in which each operation may have *caused* the next. Eve's last read is at the
@@ -508,25 +461,7 @@ Timeline.of("Eve sees an answer without its question", "each operation may have 
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a leader, a lagging follower, and two clients that move between them
-class PhotoServer extends Node<String> {
-    String page = "nothing";
-    @Override protected void receive(NodeId from, String msg) {
-        if (msg.equals("read")) send(from, page);
-        else page = "photo";
-        if (msg.equals("upload")) { send(from, "ok"); send(group().get(1), "copy of the photo"); }
-    }
-}
-var lagging = cluster(2, PhotoServer::new).names("leader", "follower").latency(constant(ms(4)))
-        .fault(new Fault.Lag(ms(0), null, List.of(0), List.of(1), ms(48)))
-        .client("Ann", c -> { c.call(c.node(0), "upload", seconds(1)); c.pause(ms(3)); c.tell(c.node(1), "read"); })
-        .client("Bob", c -> { c.pause(ms(24)); c.tell(c.node(0), "read"); c.pause(ms(13)); c.tell(c.node(1), "read"); }).run(ms(60));
-Predicate<Event> getsNothing(String who) {
-    return e -> e.kind() == Kind.DELIVER && e.to().name().equals(who) && e.payload().contains("nothing");
-}
-lagging.spaceTime().violation(getsNothing("Ann"), "her own photo is missing").violation(getsNothing("Bob"), "the photo is gone again")
-        .without(e -> e.type().equals("Wake")).rows("Ann", "leader", "follower", "Bob").withoutFields().toScale()
-        .saying(text -> text.replace("\"", ""))
-        .title("A lagging follower hides Ann’s own write, and takes Bob back in time").subtitle("the photo reaches the follower last")
+missingPhoto()
 
 // %% [markdown]
 // Ann's upload is confirmed, but her next read goes to the follower, and her photo is missing. Bob sees the photo at the leader, reloads
@@ -649,11 +584,7 @@ timeline(crossed, Model.CAUSAL, Model.SEQUENTIAL)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the causal chain in the forum
-var chain = List.of("Ann\nwrites Q", "Bob\nreads Q", "Bob\nwrites A", "Eve\nreads A", "Eve\nreads Q:\nnothing");
-distsys.see.StateGraph.from(0, i -> i < 4 ? Map.of("", i + 1) : Map.<String, Integer>of())
-        .label(chain::get).violation("must see Q", i -> i == 4)
-        .title("Ann’s write causally precedes Eve’s last read")
-        .subtitle("an arrow leads from a write to a read that returned it, or to the same client’s next operation")
+causalChain()
 
 // %% [markdown]
 // Causal consistency respects the whole chain, so Eve's last read had to return the question. PRAM ignores the first arrow when it builds
@@ -703,12 +634,7 @@ timeline(deadLink, Model.MONOTONIC_WRITES, Model.MONOTONIC_READS, Model.PRAM)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: which model implies which
-distsys.see.StateGraph.from(Model.LINEARIZABLE, model -> {
-            var weaker = new TreeMap<String, Model>();                   // blank keys: arrows without names
-            for (Model next : model.impliesDirectly()) weaker.put(" ".repeat(weaker.size()), next);
-            return weaker;
-        }).label(model -> model.title().replaceFirst(" (\\w+)$", "\n$1")).goesOn(model -> true)
-        .title("Each model implies all that its arrows lead to").subtitle("an arrow leads from a stronger model to a weaker one")
+strongerAndWeaker()
 
 // %% [markdown]
 // | model | what it guarantees | a history that violates it | can be available in a partition? |
@@ -792,31 +718,26 @@ class CausalReplica extends Node<Object> {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helper: forumRun(delay), the forum on three causal replicas; the link from Ann's to Eve's is slower by this many ms
-History forumRun(int delay) {
-    Duration[][] extra = {{ms(0), ms(0), ms(delay)}, {ms(0), ms(0), ms(0)}, {ms(delay), ms(0), ms(0)}};
-    ObjIntConsumer<Client> readQuestion = (c, at) -> c.call(c.node(at), new CausalReplica.Read("Q"), seconds(1));
-    var run = cluster(3, CausalReplica::new).latency(constant(ms(2)))
-            .client("ann", c -> c.call(c.node(0), new CausalReplica.Write("Q", 1), seconds(1)))
-            .client("bob", c -> {
-                c.pause(ms(10));
-                readQuestion.accept(c, 1);
-                c.call(c.node(1), new CausalReplica.Write("A", 2), seconds(1));
-            })
-            .client("eve", c -> {
-                c.pause(ms(30));
-                c.call(c.node(2), new CausalReplica.Read("A"), seconds(1));
-                readQuestion.accept(c, 2);
-            }).distances(extra, 0, 1, 2, 0, 1, 2).run(seconds(1));
-    return new History(run.history().operations().stream().map(o -> new Operation(o.index(), o.process(), o.f(),
-            o.input() instanceof List ? o.input() : List.of(o.input()),      // the checkers want a key in a list
-            o.outcome(), o.output(), o.called(), o.returned(), o.calledAt(), o.returnedAt())).toList());
-}
-
 // %% [markdown]
 // Ann, Bob and Eve each use their own replica. The link from Ann's replica to Eve's is slow, so the answer arrives there before the
 // question.
+
+// %%
+void post(Client c, int replica, String key, long value) {
+    c.call(c.node(replica), new CausalReplica.Write(key, value), seconds(1));
+}
+void look(Client c, int replica, String key) {
+    c.call(c.node(replica), new CausalReplica.Read(key), seconds(1));
+}
+History forumRun(int delay) {
+    var run = cluster(3, CausalReplica::new).latency(constant(ms(2)))
+        .client("ann", c -> post(c, 0, "Q", 1))
+        .client("bob", c -> { c.pause(ms(10)); look(c, 1, "Q"); post(c, 1, "A", 2); })
+        .client("eve", c -> { c.pause(ms(30)); look(c, 2, "A"); look(c, 2, "Q"); })
+        .distances(slowFirstToLast(ms(delay)), 0, 1, 2, 0, 1, 2)   // each node's place
+        .run(seconds(1));
+    return keyedHistory(run);
+}
 
 // %%
 int slowLink = 100;                                  // extra delay in ms
@@ -832,8 +753,7 @@ timeline(forumRun(slowLink), Model.CAUSAL, Model.LINEARIZABLE)
 // How do you find out what a store really provides? The Jepsen project runs random clients, injects faults, records the history, and
 // checks it. We begin with our own register: two clients write and three read, each time at a random replica.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: a write and a read that may time out; violations(replica, loss, runs), how many random runs are not linearizable
+// %%
 void ask(Client c, int replica, Object request) {
     try {
         c.call(c.node(replica), request, ms(300));
@@ -841,13 +761,13 @@ void ask(Client c, int replica, Object request) {
         // The history keeps this operation open.
     }
 }
-void write(Client c, int replica, long value) { ask(c, replica, new Replica.Write(value)); }
-void read(Client c, int replica) { ask(c, replica, new Replica.Read()); }
+void write(Client c, int at, long value) { ask(c, at, new Replica.Write(value)); }
+void read(Client c, int at) { ask(c, at, new Replica.Read()); }
+
+// %%
 long violations(Supplier<Replica> replica, double loss, int runs) {
     Cluster<Node<?>> busy = cluster(3, replica);
-    busy = busy.latency(exponential(ms(1), ms(10))).loss(loss).withoutFields().until(seconds(5));
-    for (int i = 1; i <= 5; i++) {
-        int client = i;
+    for (int client : List.of(1, 2, 3, 4, 5)) {
         busy = busy.client("c" + client, c -> {
             for (int n = 1; n <= 8; n++) {
                 if (client <= 2) write(c, c.random().nextInt(3), 100 * client + n);
@@ -855,7 +775,9 @@ long violations(Supplier<Replica> replica, double loss, int runs) {
             }
         });
     }
-    return busy.seeds(1, runs).map(run -> isLinearizable(run)).stream().filter(ok -> !ok).count();
+    return busy.latency(exponential(ms(1), ms(10))).loss(loss).withoutFields()
+            .until(seconds(5)).seeds(1, runs)
+            .count("not linearizable", run -> !isLinearizable(run)).hits();
 }
 
 // %%
@@ -885,36 +807,13 @@ System.out.println("Not linearizable, of " + runs + " runs: "
 // | quorum | majorities without the write-back; the network also loses 15% of the messages |
 // | last writer | every server answers on its own; of two writes, the one with the later *clock reading* wins; clocks are up to 300 ms apart |
 
-// %% jupyter={"source_hidden": true}
-// Helpers: record(…), the history of one run of a library store, and a table of violations
-History record(Supplier<? extends Node<?>> server, Habit habit, int skewMillis, double loss, boolean cut, long seed) {
-    var recorder = History.recorder();
-    var servers = cluster(3, (Supplier<Node<?>>) server::get).with(4, () -> new Customer(recorder, habit, 3, 15))
-            .latency(exponential(ms(1), ms(10))).skew(ms(skewMillis)).loss(loss).withoutFields().until(seconds(3));
-    if (cut) servers = servers.partition(ms(150), ms(400), (int) (seed % 3));
-    servers.seeds(seed, seed).map(run -> run.seed());
-    return recorder.history();
-}
-Matrix fourStores(int runs, Model... models) {
-    var stores = new LinkedHashMap<String, LongFunction<History>>();
-    stores.put("single copy", seed -> record(SingleCopy::new, Habit.LISTS, 0, 0, true, seed));
-    stores.put("primary, backups", seed -> record(() -> new PrimaryBackup(3), Habit.LISTS, 0, 0, true, seed));
-    stores.put("quorum", seed -> record(() -> new Quorum(3), Habit.REGISTERS, 0, 0.15, true, seed));
-    stores.put("last writer", seed -> record(() -> new LastWriter(3), Habit.REGISTERS, 300, 0, true, seed));
-    var table = Matrix.of("In how many of " + runs + " runs is each model violated?", "model").subtitle("a dash means not checked");
-    stores.forEach((name, store) -> {
-        var maps = LongStream.rangeClosed(1, runs).mapToObj(store).map(ModelMap::of).toList();
-        for (Model model : models) {
-            var verdicts = maps.stream().map(map -> map.verdict(model)).toList();
-            int failed = Collections.frequency(verdicts, Verdict.FAIL);
-            if (failed > 0 || !verdicts.contains(Verdict.UNKNOWN)) table.cell(model.title(), name, failed == 0, "" + failed);
-        }
-    });
-    return table;
-}
-
 // %%
-var tested = fourStores(30, Model.LINEARIZABLE, Model.SEQUENTIAL, Model.CAUSAL,
+var stores = List.of(          // name, server, the clients' habit, skew in ms, loss
+    new TestedStore("single copy", SingleCopy::new, Habit.LISTS, 0, 0),
+    new TestedStore("primary, backups", () -> new PrimaryBackup(3), Habit.LISTS, 0, 0),
+    new TestedStore("quorum", () -> new Quorum(3), Habit.REGISTERS, 0, 0.15),
+    new TestedStore("last writer", () -> new LastWriter(3), Habit.REGISTERS, 300, 0));
+var tested = testStores(stores, 30, Model.LINEARIZABLE, Model.SEQUENTIAL, Model.CAUSAL,
         Model.PRAM, Model.READ_YOUR_WRITES, Model.MONOTONIC_READS);
 tested
 
@@ -1014,7 +913,7 @@ tested
 // - H. Attiya, A. Bar-Noy, D. Dolev, *Sharing memory robustly in message-passing systems*, JACM 42(1), 1995.
 // - D. Terry and others, *Session guarantees for weakly consistent replicated data*, PDIS 1994.
 // - M. Kleppmann, *Designing Data-Intensive Applications*, first edition, chapters 5 and 9.
-// - In the `fourStores` helper, `new Quorum(3, true)` adds the write-back. Which violations disappear?
+// - In the list `stores`, `new Quorum(3, true)` adds the write-back. Which violations disappear?
 
 // %% tags=["check"]
 {
@@ -1025,16 +924,17 @@ tested
             assert map.verdict(Model.of(word.replaceFirst("^-", ""))) == wanted : word + " in\n" + history;
         }
     };
-    expect.accept(gate, "sequential -linearizable");
+    expect.accept(staleGate(), "sequential -linearizable");
     expect.accept(Story.of("a: write g 12\na: write g 31\nb: read g 31\nb: read g 12"), "-sequential");
     expect.accept(slowWrite, "linearizable");
-    expect.accept(newThenOld, "sequential -linearizable");
+    expect.accept(newThenOld(), "sequential -linearizable");
     expect.accept(flags, "causal -sequential");
     for (String key : List.of("annFlag", "bobFlag")) expect.accept(flags.only(o -> o.input().toString().contains(key)), "sequential");
     var forum = Story.of("a: write q 1\nb: read q 1\nb: write r 2\ne: read r 2\ne: read q nothing");
     expect.accept(forum, "pram -causal -writes-follow-reads monotonic-writes monotonic-reads read-your-writes");
     expect.accept(Story.of("a: write p 1\na: read p nothing"), "monotonic-reads -read-your-writes -pram");
     expect.accept(Story.of("a: write p 1\nb: read p 1\nb: read p nothing"), "read-your-writes -monotonic-reads -pram");
+    var lagging = laggingFollower();
     Function<String, String> heardBy = who -> lagging.trace().ofKind(Kind.DELIVER).stream().filter(e -> e.to().name().equals(who))
             .map(e -> e.payload().replace("\"", "")).collect(Collectors.joining(", "));
     assert heardBy.apply("Ann").equals("ok, nothing") && heardBy.apply("Bob").equals("photo, nothing") : lagging.text();
@@ -1054,7 +954,7 @@ tested
     Function<Run<?>, List<String>> readsOf = run -> run.history().operations().stream().filter(op -> op.process().startsWith("Bob"))
             .map(op -> op.isOk() ? "" + Objects.requireNonNullElse(op.output(), "nothing") : "no response").toList();
     assert normal.trace().ofKind(Kind.DELIVER).stream().filter(e -> e.to().index() == S1 && e.from().index() != S1)
-            .filter(e -> e.time() > ms(30).toNanos() && inWords(e.payload()).equals("Reply 12")).count() == 2 : "s2 and s3 still have 12";
+            .filter(e -> e.time() > ms(30).toNanos() && inWords(e.message()).equals("Reply 12")).count() == 2 : "s2 and s3 still have 12";
     assert readsOf.apply(normal).equals(List.of("31")) && isLinearizable(normal) && normal.sent("Store") == 9 : "one write-back";
     assert normal.history().byProcess().get("Eve").getFirst().output().toString().equals("31");
     assert !isLinearizable(threeOf.apply(NoWriteBack::new).latency(constant(ms(2))).fault(slowStores).partition(ms(45), ms(200), S1, BOB)
@@ -1089,7 +989,7 @@ tested
     assert violated.apply("Sequential").equals(List.of(false, true, false, true)) : tested.text();
     assert violated.apply("Read your").equals(List.of(false, true, false, false)) : tested.text();
     assert violated.apply("Monotonic reads").equals(List.of(false, false, false, false)) : tested.text();
-    assert ModelMap.of(record(() -> new LastWriter(3), Habit.REGISTERS, 300, 0, false, 1)).verdict(Model.PRAM) == Verdict.FAIL;
+    assert ModelMap.of(stores.getLast().history(false, 1)).verdict(Model.PRAM) == Verdict.FAIL;
     long steps = 1;
     for (int n = 1; n <= 8; n++) steps = 1 + n * steps;
     assert steps > 100_000;
