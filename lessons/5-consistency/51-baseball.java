@@ -15,21 +15,8 @@ import distsys.run.Fault;
 lesson("51-baseball", "0.1")
 
 // %% jupyter={"source_hidden": true}
-// Helpers: slowLink(to, millis), a slow link from the primary; and the opening picture
-Fault slowLink(int to, int millis) { return new Fault.Lag(ms(0), null, List.of(0), List.of(to), ms(millis)); }
-Score ask(Client c, int server) {
-    return ((Board.Answer) c.call(c.node(server), new Board.Ask(server, Need.NOTHING), seconds(1))).score();
-}
-var glance = cluster(3, () -> new Board(Game.PAPER, ms(0))).names("primary", "A", "B").latency(constant(ms(2))).fault(slowLink(2, 16))
-        .client("fan", c -> {
-            c.pause(ms(4));
-            c.log("reads " + new Score(ask(c, 1).visitors(), ask(c, 2).home()));
-        }).run(ms(24));
-glance.timeline().rows("A", "fan", "B").between(ms(3), ms(24)).states("score {score.visitors}-{score.home}")
-        .message("Ask question=1", "visitors?").message("Answer question=1", "visitors = {score.visitors}")
-        .message("Ask question=2", "home?").message("Answer question=2", "home = {score.home}")
-        .bar("fan", ms(12), ms(24), "reads 2-0").tone("good", "score 2-5").tone("wait", "score 0-0").tone("harm", "reads")
-        .title("The fan reads 2-0, which was never the score").subtitle("the updates reach B late")
+// Drawing: a fan reads from two replicas
+neverTheScore()
 
 // %% [markdown]
 // A is up to date, but B has received no updates yet. So the fan reads 2-0 and thinks that the visitors are winning, although they never
@@ -108,30 +95,6 @@ reveal(question, "" + mixtures(0).size())
 // Here are the scores that each guarantee allows in our game. For bounded staleness the limit is one inning, so a read may miss only
 // writes 6 and 7. The monotonic reader has already seen 1-3, at version 4. The client that reads its own writes has made all seven.
 
-// %% jupyter={"source_hidden": true}
-// Helper: grids(scores by name), a grid for each list of scores
-Chart grids(Map<String, List<Score>> allowed) {
-    var drawing = chart("Which scores can a read return?")
-            .subtitle("rows: visitors 0 to 2; columns: home 0 to 5").withoutAxes();
-    var dots = new TreeMap<String, List<int[]>>();
-    int panel = 0;
-    for (String name : allowed.keySet()) {
-        int left = panel % 2 * 9, top = panel++ / 2 * -5;
-        drawing.label(left + 2.5, top + 1.3, name);
-        for (Score score : mixtures(0)) {
-            int[] at = {left + score.home(), top - score.visitors()};
-            String kind = !allowed.get(name).contains(score) ? "ruled out" : real.contains(score) ? "a real score" : "never the score";
-            dots.computeIfAbsent(kind, _ -> new ArrayList<>()).add(at);
-        }
-    }
-    dots.forEach((kind, at) -> {
-        double[] xs = at.stream().mapToDouble(p -> p[0]).toArray(), ys = at.stream().mapToDouble(p -> p[1]).toArray();
-        if (kind.equals("ruled out")) drawing.paperPoints("a ring: the guarantee rules this score out", xs, ys);
-        else drawing.points(kind, xs, ys);
-    });
-    return drawing.yFrom(-12.5).yTo(2).xFrom(-2).xTo(16);
-}
-
 // %%
 int inningAgo = 5, seen = 4, latest = real.size() - 1;       // versions
 var scores = new LinkedHashMap<String, List<Score>>();
@@ -141,7 +104,7 @@ scores.put("bounded staleness", mixtures(inningAgo));
 scores.put("monotonic reads", mixtures(seen));
 scores.put("consistent prefix", real);
 scores.put("eventual", mixtures(0));
-grids(scores)
+grids(scores, mixtures(0), real)
 
 // %% [markdown]
 // Each grid has 0-0 at the top left and the true score, 2-5, at the bottom right. A hollow mark is a score that is ruled out.
@@ -211,15 +174,7 @@ grids(scores)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the architecture, with one write and one read
-sketch("A secondary answers only if it knows enough; otherwise the primary does", "scorekeeper", "A primary B")
-        .subtitle("one write, and then a read that must see it").role("scorekeeper", "client").role("primary", "orders the writes")
-        .role("A B", "secondary").holds("primary", "version 1").holds("A", "version 1").holds("B", "still version 0")
-        .arrow("scorekeeper", "primary", "home = 1", "The client sends its write to the primary, which applies it as number 1.")
-        .arrow("primary", "A", "update 1", "The primary sends it to the secondaries. The update to B is slow, and is not drawn.")
-        .arrow("primary", "scorekeeper", "version 1", "Without waiting for them, it returns the write's number to the client.")
-        .arrow("scorekeeper", "B", "read, needs 1", "The client reads at a nearby secondary, and requires version 1 or later.")
-        .arrow("B", "primary", "pass it on", "B is at version 0, so it passes the read on.")
-        .arrow("primary", "scorekeeper", "score 0-1", "The primary responds with the values and its version.")
+readPassedOn()
 
 // %% [markdown]
 // **Eventual consistency** demands nothing of a single read, so any server will do.
@@ -403,12 +358,7 @@ class Server extends Node<Object> {
 // Let's play the game with one run every 4 ms, and delay only the first update. `DuringGame` is a `Server` whose primary makes those
 // writes.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: onlyReal(run), whether the primary had every score that a server had; DuringGame, which writes every 4 ms
-boolean onlyReal(Run<?> run) {
-    var truth = run.spans("data").stream().filter(span -> "primary".equals("" + span.node())).map(span -> span.values()).toList();
-    return run.spans("data").stream().allMatch(span -> truth.contains(span.values()));
-}
+// %%
 class DuringGame extends Server {
     @Override protected void start() { if (isPrimary()) after(ms(1), "next run"); }
     @Override protected void receive(NodeId from, Object msg) {
@@ -446,55 +396,35 @@ ruleSwitch(1, () -> overtaken())
 //
 // Let's put the primary 40 ms away from a client. Both secondaries are in the client's town: A gets each update after 40 ms, but B only
 // after half a second. The client reads five times a second, from A or B at random, and records a run once a second. Its limit for bounded
-// staleness is 300 ms.
+// staleness is 300 ms. `TimedClient` keeps that timetable, and `Regular` adds the session.
 
-// %% jupyter={"source_hidden": true}
-// Helper: Regular, a client that keeps reading with one guarantee and writes once a second
-class Regular extends Node<Object> {
+// %%
+class Regular extends TimedClient {
+    final Session session = new Memory();      // the library's answer to the exercise
     final Guarantee guarantee;
-    final boolean sticky;                          // always asks A
-    final Session session = new Memory();          // the library's answer to the exercise
-    final List<Long> sentAt = new ArrayList<>();   // by the read's id, in ms
-    final Map<Integer, Long> took = new TreeMap<>();
-    int runs;
-    Regular(Guarantee guarantee, boolean sticky) { this.guarantee = guarantee; this.sticky = sticky; }
-    @Override protected void start() { after(ms(200), "read"); after(ms(750), "write"); }
-    @Override protected void receive(NodeId from, Object msg) {
-        if (msg.equals("read")) {
-            Need need = session.need(guarantee, now(), ms(300));
-            NodeId server = members().get(random().nextInt(2) == 0 || sticky ? 1 : 2);
-            send(server, new Server.Read(id(), sentAt.size(), List.of("visitors", "home"), need));
-            sentAt.add(now().toMillis());
-            after(ms(200), "read");
-        }
-        if (msg.equals("write")) { send(members().getFirst(), new Server.Write("home", ++runs)); after(seconds(1), "write"); }
+
+    Regular(Guarantee g, boolean sticky) { super(sticky); guarantee = g; }
+
+    @Override protected Object read(int readId) {
+        Need need = session.need(guarantee, now(), ms(300));
+        return new Server.Read(id(), readId, List.of("visitors", "home"), need);
+    }
+    @Override protected Object write(int n) { return new Server.Write("home", n); }
+    @Override protected void onResponse(Object msg) {
         if (msg instanceof Server.Written written) session.wrote(written.version());
         if (msg instanceof Server.Reply reply) {
             session.read(reply.version());
-            took.put(reply.id(), now().toMillis() - sentAt.get(reply.id()));
+            stopWatch(reply.id());
         }
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: town(…), the cluster; meanLatency(…) in ms; answered(…), in % of the reads in a partition; byGuarantee(…), a chart
-Cluster<Node<?>> town(Guarantee guarantee, int distance, int lagOfB, boolean sticky) {
-    return cluster(3, Server::new).with(1, () -> new Regular(guarantee, sticky)).latency(constant(ms(2)))
-            .distance(ms(distance), 0).fault(slowLink(2, lagOfB)).withoutFields();
-}
-double meanLatency(Cluster<Node<?>> town) {
-    return ((Regular) town.run(seconds(30)).node(3)).took.values().stream().mapToLong(t -> t).average().orElseThrow();
-}
-double answered(Cluster<Node<?>> town) {           // reads 10 to 59 are sent in the ten seconds after the partition begins
-    var client = (Regular) town.partition(ms(2100), seconds(20), 0).run(ms(12_100)).node(3);
-    return 100.0 * IntStream.range(10, 60).filter(client.took::containsKey).count() / 50;
-}
-Chart byGuarantee(String title, String unit, ToDoubleFunction<Guarantee> measure) {
-    String[] names = Stream.of(Guarantee.values()).map(g -> g.name().toLowerCase().replace('_', ' ')).toArray(String[]::new);
-    return chart(title).y(unit).yFrom(0).bars("", names, Stream.of(Guarantee.values()).mapToDouble(measure).map(Math::rint).toArray());
-}
-
 // %%
+Cluster<?> town(Guarantee guarantee, int distance, int lagOfB, boolean sticky) {
+    return cluster(3, Server::new).with(1, () -> new Regular(guarantee, sticky))
+            .latency(constant(ms(2))).distance(ms(distance), 0)
+            .fault(slowLink(2, lagOfB)).withoutFields();
+}
 int distance = 40, lagOfB = 460;               // ms to the primary; extra ms to B
 byGuarantee("How long a read takes, by guarantee", "mean latency (ms)",
         guarantee -> meanLatency(town(guarantee, distance, lagOfB, false)))
@@ -638,7 +568,7 @@ byGuarantee("Reads that are answered while the primary is cut off", "answered (%
 // ### Further
 //
 // - Make the client sticky in the first chart of section 6, too. Which bars change? What if it stayed with B instead?
-// - In the helper `Regular`, use `MySession` instead of `Memory`. Do the charts stay the same?
+// - In `Regular`, use `MySession` instead of `Memory`. Do the charts stay the same?
 // - Suppose that two servers accept writes. Why is one number no longer enough to say what a client has seen?
 
 // %% [markdown]
@@ -649,42 +579,63 @@ byGuarantee("Reads that are answered while the primary is cut off", "answered (%
 // Does our server keep its promises? Our helper `possible(version, together)` has the model checker try every order of messages, and
 // lists the scores that a fan can read if he requires that version. He asks for the two keys either together or one by one. It finds
 // exactly the scores in the grids of section 2. Here is a read that requires all seven writes. Without rule 2, it can return any of the
-// 18 scores.
+// 18 scores. `AfterGame` is a server whose primary begins with the seven writes, and `Reader` is the fan.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: AfterGame, a server whose primary begins with the seven writes; Reader, a fan who reads the score once
-class AfterGame extends Server {                   // without heartbeats, which would make the search endless
+// %%
+class AfterGame extends Server {       // no heartbeats, or the search would be endless
     @Override protected void start() {
-        if (isPrimary()) for (char team : Game.PAPER.runs().toCharArray()) {
+        if (!isPrimary()) return;
+        for (char team : Game.PAPER.runs().toCharArray()) {
             String key = team == 'H' ? "home" : "visitors";
             commit(new Write(key, data.get(key) + 1));
         }
     }
 }
-class Reader extends Node<Object> {                // asks one server for both keys, or two servers for one key each
-    final int at;
+class Reader extends Node<Object> {
+    final int at;                      // when he reads, in ms
     final Need need;
-    final List<Integer> servers;
+    final List<Integer> servers;       // one for both keys, or one for each
     Map<String, Integer> seen = new TreeMap<>();
-    Reader(int at, Need need, List<Integer> servers) { this.at = at; this.need = need; this.servers = servers; }
-    Score score() { return seen.size() < 2 ? null : new Score(seen.get("visitors"), seen.get("home")); }
-    @Override protected void start() { if (at == 0) receive(id(), "look"); else after(ms(at), "look"); }
+
+    Reader(int at, Need need, List<Integer> servers) {
+        this.at = at;
+        this.need = need;
+        this.servers = servers;
+    }
+    @Override protected void start() { if (at == 0) ask(); else after(ms(at), "look"); }
     @Override protected void receive(NodeId from, Object msg) {
-        if (msg instanceof Server.Reply reply) { seen.putAll(reply.values()); return; }
-        var keys = servers.size() == 1 ? List.of(List.of("visitors", "home")) : List.of(List.of("visitors"), List.of("home"));
-        for (int i = 0; i < keys.size(); i++) send(members().get(servers.get(i)), new Server.Read(id(), i, keys.get(i), need));
+        if (msg instanceof Server.Reply reply) seen.putAll(reply.values());
+        else ask();
+    }
+    void ask() {
+        var keys = servers.size() == 1 ? List.of(List.of("visitors", "home"))
+                : List.of(List.of("visitors"), List.of("home"));
+        for (int i = 0; i < keys.size(); i++) {
+            NodeId server = members().get(servers.get(i));
+            send(server, new Server.Read(id(), i, keys.get(i), need));
+        }
+    }
+    Score score() {
+        if (seen.size() < 2) return null;
+        return new Score(seen.get("visitors"), seen.get("home"));
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helper: possible(version, together), every score that the fan can read
+// %%
 List<Score> possible(int version, boolean together) {
-    var scores = IntStream.range(0, 18).mapToObj(i -> new Score(i / 6, i % 6)).toList();
-    var search = explore(2, AfterGame::new).with(1, () -> new Reader(0, new Need(version, ms(0)), together ? List.of(1) : List.of(1, 1)));
-    for (Score score : scores) search = search.sometimes(score.toString(), s -> score.equals(((Reader) s.node(2)).score()));
+    var all = IntStream.range(0, 18).mapToObj(i -> new Score(i / 6, i % 6)).toList();
+    var servers = together ? List.of(1) : List.of(1, 1);
+    var search = explore(2, AfterGame::new)
+            .with(1, () -> new Reader(0, new Need(version, ms(0)), servers));
+    for (Score score : all) {
+        search = search.sometimes(score.toString(),
+                state -> score.equals(((Reader) state.node(2)).score()));
+    }
     var done = search.run();
-    if (!done.isExhaustive()) throw new IllegalStateException("the search did not finish: " + done.failure());
-    return scores.stream().filter(score -> done.holds(score.toString())).toList();
+    if (!done.isExhaustive()) {
+        throw new IllegalStateException("the search did not finish: " + done.failure());
+    }
+    return all.stream().filter(score -> done.holds(score.toString())).toList();
 }
 
 // %%
@@ -698,11 +649,10 @@ ruleSwitch(2, () -> possible(7, false)).show(found -> "The fan can read " + foun
 // **visitors**, home, home, **visitors**, home and home. Then the fan asks A for the visitors' runs and B for the home team's. Which write
 // must A be missing for him to read 1-5? Click that message to delay it.
 
-// %% jupyter={"source_hidden": true}
-// Helper: scoreOf(run), what the fan has read
-Score scoreOf(Run<?> run) { return run.nodes().getLast() instanceof Reader fan ? fan.score() : null; }
-
 // %%
+Score scoreOf(Run<?> run) {
+    return run.nodes().getLast() instanceof Reader fan ? fan.score() : null;
+}
 var game = cluster(3, DuringGame::new)
         .with(1, () -> new Reader(30, Need.NOTHING, List.of(1, 2)))
         .names("primary", "A", "B", "fan").latency(constant(ms(2))).run();
@@ -744,7 +694,7 @@ ruleSwitch(3, () -> scoreOf(lostUpdates())).show(score -> "The fan reads " + sco
 
 // %% tags=["check"]
 {
-    assert glance.logBook().toString().contains("reads 2-0") : glance.logBook();
+    assert glance().logBook().toString().contains("reads 2-0") : glance().logBook();
     assert real.toString().equals("[0-0, 0-1, 1-1, 1-2, 1-3, 2-3, 2-4, 2-5]") : real;
     assert scores.values().stream().map(List::size).toList().equals(List.of(1, 1, 3, 6, 8, 18)) : scores;
     assert mixtures(4).contains(new Score(1, 5)) && possible(0, true).equals(real) : "prefix";
