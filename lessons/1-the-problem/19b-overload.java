@@ -63,51 +63,20 @@ class Database extends Node<Object> {
     Job next() { return queue.pollFirst(); }       // the oldest, or null
 }
 
-// %% jupyter={"source_hidden": true}
-// Helper: Users, a node that makes requests at even intervals, and counts queries and replies
-abstract class Users extends Node<Object> {
-    record Arrival() {}
-    int demand, requests, sent, replies, inTime;
+// %% [markdown]
+// Our users give each query one second. The library's `LoadGenerator` calls `ask` for each of their requests, and keeps the counts.
 
-    Users(int demand) { this.demand = demand; }
-    abstract void ask(int request, int attempt);
-    Duration gap() { return seconds(1).dividedBy(demand); }
-    void sendToDatabase(Query query) { send(peers().getFirst(), query); sent++; }
+// %%
+class Users extends LoadGenerator {
+    Users(int demand) { super(demand); }           // requests per second
 
-    @Override protected void start() { after(ms(0), new Arrival()); }
-    @Override protected void receive(NodeId from, Object msg) {
-        if (msg instanceof Arrival) { ask(++requests, 1); after(gap(), msg); }
-        if (!(msg instanceof Reply(Query query))) return;
-        replies++;
-        if (now().compareTo(query.deadline()) < 0) inTime++;
+    @Override protected void ask(int request, int attempt) {
+        sendToDatabase(new Query(request, attempt, now().plusSeconds(1)));
     }
-}
-
-// %% jupyter={"source_hidden": true}
-// Helpers: latencyAt(demands…), a chart of the median and the 99th percentile for queries that arrive at random
-class RandomUsers extends Users {
-    final List<Double> millis = new ArrayList<>();
-    RandomUsers(int demand) { super(demand); }
-    @Override Duration gap() { return micros((long) (-1e6 * StrictMath.log(1 - random().nextDouble()) / demand)); }
-    @Override void ask(int request, int attempt) { sendToDatabase(new Query(request, attempt, now().plusSeconds(1))); }
     @Override protected void receive(NodeId from, Object msg) {
         super.receive(from, msg);
-        if (msg instanceof Reply(Query query)) millis.add(now().plusSeconds(1).minus(query.deadline()).toNanos() / 1e6);
+        if (msg instanceof Reply(Query query)) countReply(query.deadline());
     }
-}
-double[] p50AndP99(int demand) {
-    var site = cluster(1, () -> new RandomUsers(demand)).with(1, Database::new).latency(constant(ms(1))).withoutFields().keeping(1);
-    var sorted = ((RandomUsers) site.run(seconds(15)).node(0)).millis.stream().sorted().toList();
-    return new double[] {sorted.get(sorted.size() / 2), sorted.get(sorted.size() * 99 / 100)};
-}
-Chart latencyAt(int... demands) {
-    var xs = IntStream.of(demands).sorted().distinct().boxed().toList();
-    var points = xs.stream().map(demand -> p50AndP99(demand)).toList();
-    return Chart.of("99%% of replies come within %.0f ms at a demand of %d, and within %.0f ms at %d"
-                    .formatted(points.getFirst()[1], xs.getFirst(), points.getLast()[1], xs.getLast()))
-            .subtitle("queries arrive at random, for 15 s per point").x("demand (requests per second)").y("latency of a query (ms)")
-            .line("p99", xs, points.stream().map(p -> p[1]).toList())
-            .line("p50 (median)", xs, points.stream().map(p -> p[0]).toList()).yFrom(0).mark(new Database().capacity, "capacity");
 }
 
 // %% [markdown]
@@ -115,7 +84,8 @@ Chart latencyAt(int... demands) {
 // the demand is below the capacity. But real users arrive at random, sometimes in bunches.
 
 // %%
-latencyAt(50, 150, 200, 240, 280)                  // requests per second
+var demands = List.of(50, 150, 200, 240, 280);     // requests per second
+latencyAt(demands, Users::new, Database::new).mark(new Database().capacity, "capacity")
 
 // %% [markdown]
 // Each bunch leaves a *backlog* in the queue, and only spare capacity can clear it. At a demand of 280, the database gains just 20 queries
@@ -130,13 +100,13 @@ latencyAt(50, 150, 200, 240, 280)                  // requests per second
 // taught us: it tries again, just once.
 
 // %%
-class Web extends Users {      // Users calls ask for each request, at even intervals
+class Web extends Users {                          // requests come at even intervals
     record Timeout(Query query) {}
     record Retry(int request, int attempt) {}
     int attempts = 2;                              // per request, at most
     Web(int demand) { super(demand); }
 
-    @Override void ask(int request, int attempt) {
+    @Override protected void ask(int request, int attempt) {
         var query = new Query(request, attempt, now().plusSeconds(1));  // its deadline
         sendToDatabase(query);
         after(seconds(1), new Timeout(query));
@@ -151,34 +121,6 @@ class Web extends Users {      // Users calls ask for each request, at even inte
         if (msg instanceof Retry(int request, int attempt)) ask(request, attempt);
     }
     Duration pause(int failures) { return ms(0); } // retry immediately
-}
-
-// %% jupyter={"source_hidden": true}
-// Helpers: outageOf(length, web, database), a run whose network fails at 3 s; Outage, its counts per second and their chart
-record Outage(Run<?> run, double repairedAt) {
-    double[] perSecond(String count) {
-        double[] totals = run.series(count).values();
-        return IntStream.range(0, totals.length).mapToDouble(i -> totals[i] - (i == 0 ? 0 : totals[i - 1])).toArray();
-    }
-    long atEnd(String count) { return Math.round(Arrays.stream(perSecond(count)).reduce(0, (_, last) -> last)); }
-    Chart traffic(String title) {
-        double[] edges = IntStream.rangeClosed(0, perSecond("replies").length).asDoubleStream().toArray();
-        var chart = Chart.of(title).subtitle("the network holds queries back for %,.0f ms".formatted(1000 * (repairedAt - 3)))
-                .x("time (s)").y("per second").yFrom(0).mark(3, "network fails").mark(repairedAt, "repaired");
-        for (String count : List.of("queries sent", "replies", "replies in time")) chart.steps(count, edges, perSecond(count));
-        return atEnd("replies in time") > 0 ? chart : chart.label(edges.length - 2, 0, "the site is still down");
-    }
-}
-Outage site(Supplier<Web> web, Supplier<Database> database, Duration outage, Duration length) {
-    var site = cluster(1, web).with(1, database).latency(constant(ms(1))).withoutFields().keeping(1).events(5_000_000)
-            .probe("queries sent", seconds(1), nodes -> ((Web) nodes.getFirst()).sent)
-            .probe("replies", seconds(1), nodes -> ((Web) nodes.getFirst()).replies)
-            .probe("replies in time", seconds(1), nodes -> ((Web) nodes.getFirst()).inTime);
-    if (outage.isPositive()) site = site.fault(new Fault.Clog(seconds(3), outage.plusSeconds(3), List.of(0), List.of(1)));
-    return new Outage(site.run(length.plusMillis(1)).orThrow(), 3 + outage.toMillis() / 1e3);
-}
-Outage outageOf(Duration outage, Supplier<Web> web, Supplier<Database> database) {
-    return site(web, database, outage, outage.plusSeconds(13));    // until 10 s after the repair
 }
 
 // %% [markdown]
@@ -245,9 +187,7 @@ knob("outage (ms)", List.of(100, 500, 950, 1050, 3000),
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction: the shortest of these outages after which goodput is gone
-reveal(edge, IntStream.of(100, 1050, 3000)
-        .filter(millis -> outageOf(ms(millis), () -> new Web(280), Database::new).atEnd("replies in time") == 0)
-        .mapToObj(millis -> millis == 100 ? "about 0.1 s" : "about " + millis / 1000 + " s").findFirst().orElse("about 8 s"))
+reveal(edge, shortestFatalOutage(() -> new Web(280), Database::new))
 
 // %% [markdown]
 // An outage of 1,050 ms brings the site down for good. Now move the slider one step to the left: after 950 ms, not a single request fails,
@@ -290,16 +230,6 @@ class NewestFirst extends Database {               // LIFO
     @Override Job next() { return queue.pollLast(); }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helper: goodputAfterOutage(databases), a bar for each of them
-Chart goodputAfterOutage(Map<String, Supplier<Database>> databases) {
-    double[] goodput = databases.values().stream().map(database -> outageOf(seconds(2), () -> new Web(280), database))
-            .mapToDouble(run -> Math.round(Arrays.stream(run.perSecond("replies in time")).skip(5).average().orElse(0))).toArray();
-    return Chart.of("Which kinds of load shedding bring the site back?").y("replies in time (per second)")
-            .subtitle("average over the 10 s after an outage of 2 s, at 280 requests a second")
-            .bars("goodput", databases.keySet().toArray(String[]::new), goodput);
-}
-
 // %% [markdown]
 // Let's put each design through an outage of 2 s, with the same retrying web server.
 
@@ -310,7 +240,7 @@ for (int limit : List.of(600, 150)) {
 }
 remedies.put("deadlines", Punctual::new);
 remedies.put("LIFO", NewestFirst::new);
-goodputAfterOutage(remedies)
+goodputAfterOutage(280, Web::new, remedies)
 
 // %% [markdown]
 // Three of the four end the storm, because they spend the capacity on replies that will arrive in time. Goodput even exceeds the demand
@@ -334,7 +264,7 @@ Object withAdmission() {
             if (!refused) super.receive(from, msg);
         }
     });
-    assert run.node(0) instanceof Web web && web.inTime == web.replies && web.inTime > 40 : "no work is wasted";
+    assert run.node(0) instanceof Web web && web.inTime() == web.replies() && web.inTime() > 40 : "no work is wasted";
     return queueOf(run).at(ms(5_700)).title("With an admission rule, the queue stays short and no work is wasted");
 }
 withAdmission()
@@ -575,14 +505,7 @@ grade("19b-retry-budget", MyPolicy.class)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: one request in an overloaded system
-sketch("Two queries, two replies, and the user still sees an error", "users", "web", "database")
-        .icon("users", "person")
-        .holds("database", "over 2 s of queued work")
-        .arrow("users", "web", "request", "Requests keep arriving, however slow the site is.")
-        .arrow("web", "database", "query", "The query joins the end of a long queue.")
-        .arrow("web", "database", "retry", "After 1 s the web server times out and retries. The first query is still queued.")
-        .arrow("web", "users", "error", "The retry times out too.")
-        .arrow("database", "web", "late replies", "The database executes both queries. The web server has stopped waiting for them.")
+oneDoomedRequest()
 
 // %% [markdown]
 // Here the overload creates extra work, which is called *work amplification*; in other loops it makes work less efficient. Such a loop
@@ -607,51 +530,9 @@ sketch("Two queries, two replies, and the user still sees an error", "users", "w
 // Next we raise the demand in steps until the site collapses, which finds its *advertised capacity*, and lower it again. To shorten the
 // wait, this database queues at most 330 queries, or 1.1 s of work, and drops the rest.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: upAndDown(database, demands…), the goodput at the end of each step of one run; loop(…), its chart
-double[] upAndDown(Supplier<Database> database, int... demands) {
-    int top = demands.length - 1;                      // 2 s per step on the way up, then 7 s per step
-    IntUnaryOperator end = step -> step < top ? 2 * (step + 1) : 2 * top + 7 * (step - top + 1);
-    int[] bySecond = IntStream.rangeClosed(0, 2 * top)
-            .flatMap(step -> IntStream.range(0, step < top ? 2 : 7).map(_ -> demands[Math.min(step, 2 * top - step)])).toArray();
-    Supplier<Web> web = () -> new Web(demands[0]) {
-        @Override void ask(int request, int attempt) {
-            demand = bySecond[(int) Math.min(now().toSeconds(), bySecond.length - 1)];
-            super.ask(request, attempt);
-        }
-    };
-    double[] goodput = site(web, database, ms(0), seconds(bySecond.length)).perSecond("replies in time");
-    return IntStream.rangeClosed(0, 2 * top).mapToDouble(step -> goodput[end.applyAsInt(step) - 1]).toArray();
-}
-// Two steps on either side of a collapse are joined by a cliff at the capacity: a slope would suggest goodputs that cannot last.
-Chart rising(Chart chart, double[] demands, double[] goodput) {
-    DoubleStream.Builder xs = DoubleStream.builder(), ys = DoubleStream.builder();
-    for (int i = 0; i < demands.length; i++) {
-        if (i > 0 && demands[i - 1] <= 300 && demands[i] > 300 && goodput[i - 1] > 0 && goodput[i] == 0) {
-            xs.add(300).add(300);
-            ys.add(300).add(0);
-            chart = chart.label(300, 150, "↓ collapses");
-        }
-        xs.add(demands[i]);
-        ys.add(goodput[i]);
-    }
-    return chart.line("demand rising →", xs.build().toArray(), ys.build().toArray());
-}
-Chart loop(Supplier<Database> database, int... demands) {
-    int[] sorted = IntStream.of(demands).sorted().distinct().toArray();
-    double[] xs = IntStream.of(sorted).asDoubleStream().toArray(), goodput = upAndDown(database, sorted);
-    double[] down = IntStream.range(0, xs.length).mapToDouble(i -> goodput[goodput.length - 1 - i]).toArray();
-    var chart = Chart.of("Goodput on the way up, and on the way down").x("demand (requests per second)").y("goodput (per second)").yFrom(0)
-            .subtitle("one run without faults; the last second of each step, which lasts 2 s on the way up and 7 s from the top on");
-    for (int i = 1; i < xs.length; i++) {
-        if (down[i] == 0 && down[i - 1] > 0) chart = chart.label((xs[i - 1] + xs[i]) / 2, down[i - 1] / 2, "↑ recovers");
-    }
-    return rising(chart, xs, goodput).line("← demand falling", xs, down)
-            .paperAt("hidden capacity", 150).paperAt("advertised capacity", 300);
-}
-
 // %%
-var thereAndBack = loop(() -> new Bounded(330), 100, 140, 160, 220, 295, 360);
+var thereAndBack = loop(Web::new, () -> new Bounded(330),
+        100, 140, 160, 220, 295, 360);
 thereAndBack
 
 // %% [markdown]
@@ -703,27 +584,14 @@ class Writer extends Node<Object> {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: contend(clients, backoff), a run until each client has written once; contention(clients…), the chart
-Run<?> contend(int clients, Backoff backoff) {
-    return cluster(1, Row::new).with(clients, () -> new Writer(backoff)).latency(Distribution.logNormal(ms(10), 0.2))
+// %%
+Run<?> contend(int clients, Backoff backoff) {     // until each has written once
+    return cluster(1, Row::new).with(clients, () -> new Writer(backoff))
+            .latency(Distribution.logNormal(ms(10), 0.2))
             .withoutFields().events(5_000_000).seed(1).run();
 }
-Chart contention(int... clients) {
-    int[] sizes = IntStream.of(clients).sorted().distinct().toArray();
-    var chart = Chart.of("Writes attempted until every client has succeeded").x("contending clients").y("writes attempted").yFrom(0)
-            .subtitle("Brooker's experiment; messages take about 10 ms; one run per point; the numbers are for the last point");
-    for (Backoff backoff : Backoff.values()) {
-        var runs = IntStream.of(sizes).mapToObj(size -> contend(size, backoff)).toList();
-        String name = backoff.name().toLowerCase().replace('_', ' ');
-        chart.line(name, IntStream.of(sizes).asDoubleStream().toArray(), runs.stream().mapToDouble(run -> run.sent("Write")).toArray())
-                .number(name, "%,d in %.1f s".formatted(runs.getLast().sent("Write"), runs.getLast().trace().end() / 1e9));
-    }
-    return chart;
-}
-
-// %%
-var contended = contention(10, 25, 50, 100);       // numbers of clients
+var contended = contention(List.of(10, 25, 50, 100), Backoff.values(),
+        (clients, backoff) -> contend(clients, backoff));
 contended
 
 // %% [markdown]
@@ -740,19 +608,17 @@ contended
 //
 // Here is the opening run with LIFO. Expired queries still fill the queue, but fresh ones overtake them.
 
-// %% jupyter={"source_hidden": true}
-// Helpers, also for the recordings of the core: miniature(database), a run with a capacity of 5 and a demand of 4; queueOf(run)
-Run<Node<?>> miniature(Supplier<Database> database) {
-    return cluster(1, () -> new Web(4)).with(1, () -> { var slow = database.get(); slow.capacity = 5; return slow; })
-            .names("web", "database").latency(constant(ms(1)))
-            .fault(new Fault.Clog(seconds(3), seconds(5), List.of(0), List.of(1))).run(seconds(12));
-}
-distsys.see.Queues queueOf(Run<?> run) {
-    return run.queues("queue").expires("{query.deadline}").retry("{query.attempt}").at(ms(10_900)).upTo(36)
-            .subtitle("4 new requests a second, and the database can serve 5; the network holds queries back from 3 s to 5 s");
-}
-
 // %%
+Run<Node<?>> miniature(Supplier<Database> design) {
+    Supplier<Database> slow = () -> {
+        Database database = design.get();
+        database.capacity = 5;
+        return database;
+    };
+    var outage = new Fault.Clog(seconds(3), seconds(5), List.of(0), List.of(1));
+    return cluster(1, () -> new Web(4)).with(1, slow).names("web", "database")
+            .latency(constant(ms(1))).fault(outage).run(seconds(12));
+}
 queueOf(miniature(NewestFirst::new))
 
 // %% [markdown]
@@ -762,12 +628,7 @@ queueOf(miniature(NewestFirst::new))
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the states of a circuit breaker
-StateGraph.from("closed", (String state) -> new TreeMap<>(switch (state) {
-    case "closed" -> Map.of("many failures", "open");
-    case "open" -> Map.of("after a pause", "half-open");
-    default -> Map.of("trials succeed", "closed", "a trial fails", "open");
-})).label(state -> state).title("A circuit breaker must find its way back")
-        .subtitle("as in an electric circuit, calls flow while it is closed")
+circuitBreaker()
 
 // %% [markdown]
 // Unlike a budget, a breaker can bring traffic below the demand, so a backlog drains quickly. But it is all or nothing: it may block calls
@@ -842,7 +703,7 @@ StateGraph.from("closed", (String state) -> new TreeMap<>(switch (state) {
 
 // %% tags=["check"]
 {
-    double[] relaxed = p50AndP99(150), busy = p50AndP99(280);
+    double[] relaxed = p50AndP99(() -> new Users(150), Database::new), busy = p50AndP99(() -> new Users(280), Database::new);
     assert busy[1] > 3 * relaxed[1] && busy[1] > 2 * busy[0] && busy[1] < 250 : Arrays.toString(busy);
     assert busy[1] < 100 : "nearly all within a tenth of a second";
     IntFunction<Outage> afterOutage = millis -> outageOf(ms(millis), () -> new Web(280), Database::new);
@@ -850,13 +711,13 @@ StateGraph.from("closed", (String state) -> new TreeMap<>(switch (state) {
     assert storm.atEnd("queries sent") == 560 && storm.atEnd("replies") == 300 && storm.atEnd("replies in time") == 0 : "the storm";
     assert storm.perSecond("replies in time").length == 23 && storm.perSecond("replies in time")[1] == 280 : "healthy at first";
     assert Arrays.stream(storm.perSecond("replies in time")).skip(4).sum() == 0 : "no goodput after the repair";
-    assert smallStorm.node(0) instanceof Web small && small.inTime == 12 && small.replies > 40 : "the storm in miniature";
-    assert miniature(NewestFirst::new).node(0) instanceof Web lifo && lifo.inTime > 0.85 * lifo.replies : "LIFO in miniature";
+    assert smallStorm.node(0) instanceof Web small && small.inTime() == 12 && small.replies() > 40 : "the storm in miniature";
+    assert miniature(NewestFirst::new).node(0) instanceof Web lifo && lifo.inTime() > 0.85 * lifo.replies() : "LIFO in miniature";
     var below = afterOutage.apply(950).run();
-    assert below.node(0) instanceof Web web && web.sent == web.requests && web.inTime == web.replies : "950 ms are harmless";
+    assert below.node(0) instanceof Web web && web.sent() == web.requests() && web.inTime() == web.replies() : "950 ms are harmless";
     assert afterOutage.apply(1050).atEnd("replies in time") == 0 : "the edge";
     assert outageOf(ms(1050), () -> new Web(200), Database::new).atEnd("replies in time") >= 199 : "headroom";
-    double[] steps = upAndDown(() -> new Bounded(330), 100, 140, 160, 220, 295, 360);
+    double[] steps = upAndDown(Web::new, () -> new Bounded(330), 100, 140, 160, 220, 295, 360);
     double[] expected = {100, 140, 160, 220, 295, 0, 0, 0, 0, 140, 100};
     assert IntStream.range(0, 11).allMatch(i -> Math.abs(steps[i] - expected[i]) <= 2) : Arrays.toString(steps);
     assert site(() -> new Web(320), () -> new Bounded(330), ms(0), seconds(22)).atEnd("replies in time") == 0 : "a cliff, not a slope";
