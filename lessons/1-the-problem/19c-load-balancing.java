@@ -30,33 +30,6 @@ lesson("19c-load-balancing", "0.1")
 // Now a bug makes server 0 respond to every request with an immediate error. One server in ten is broken, so you might expect one request
 // in ten to fail.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: shares(servers, perSecond), each server's percentage of 5,000 requests if server 0 responds immediately, and its chart
-double[] shares(int servers, int perSecond) {
-    Draws random = Keyed.stream(1, 0, 0);
-    var ends = Stream.generate(() -> new ArrayList<Long>()).limit(servers).toList();
-    var all = IntStream.range(0, servers).boxed().toList();
-    double[] percent = new double[servers];
-    long nanos = 0;
-    for (int i = 0; i < 5_000; i++) {
-        nanos += random.exponential(seconds(1).dividedBy(perSecond)).toNanos();
-        long now = nanos;
-        for (var open : ends) open.removeIf(end -> end <= now);
-        int least = Collections.min(random.shuffled(all), Comparator.comparing(s -> ends.get(s).size()));
-        if (least != 0) ends.get(least).add(now + random.exponential(ms(100)).toNanos());
-        percent[least] += 100.0 / 5_000;
-    }
-    return percent;
-}
-String[] numbered(int from, int count) { return IntStream.range(from, from + count).mapToObj(String::valueOf).toArray(String[]::new); }
-double[] rounded(double[] values) { return Arrays.stream(values).map(value -> Math.round(10 * value) / 10.0).toArray(); }
-Chart oneBroken(int servers, int perSecond) {
-    double[] percent = shares(servers, perSecond);
-    return chart("The broken server gets %.0f%% of the requests".formatted(percent[0]))
-            .subtitle("least loaded of %d servers; server 0 fails immediately".formatted(servers))
-            .x("server").y("share of the requests (%)").yTo(100).bars("requests", numbered(0, servers), rounded(percent));
-}
-
 // %%
 oneBroken(10, 400)                             // servers, requests per second
 
@@ -79,12 +52,7 @@ oneBroken(10, 400)                             // servers, requests per second
 
 // %% jupyter={"source_hidden": true}
 // Drawing: two balancers that act on the same report
-sketch("Balancers share the servers, but not their decisions", "balancerA balancerB", "server1 server2")
-        .holds("server1", "queue: 1").holds("server2", "queue: 3").holds("balancerA balancerB", "a copy of the figures")
-        .arrow("server1", "balancerA", "queue: 1", "From time to time, each server reports its queue length.")
-        .arrow("server1", "balancerB", "queue: 1", "Every balancer gets the same figure, and keeps it until the next report.")
-        .arrow("balancerA", "server1", "request", "A picks the server that looks least loaded.")
-        .arrow("balancerB", "server1", "request", "B knows nothing of that, and picks the same one.")
+twoBalancers()
 
 // %% [markdown]
 // A balancer could pick at random, so that no figure can mislead it. But chance then queues requests at one server while another sits
@@ -124,25 +92,11 @@ int bestOf(int k, List<Integer> servers, int[] load, Draws random) {
 // %% [markdown]
 // Let's freeze the figures of ten servers, all different, and see where the requests go. Move the slider from 1 to 10.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: byRank(k), the percentage of 40,000 requests that each of ten servers gets, from the lowest figure to the highest; its chart
-double[] byRank(int k) {
-    Draws random = Keyed.stream(1, 0, 0);
-    int[] load = IntStream.range(0, 10).toArray();
-    var all = Arrays.stream(load).boxed().toList();
-    double[] percent = new double[10];
-    for (int i = 0; i < 40_000; i++) percent[bestOf(k, all, load, random)] += 100.0 / 40_000;
-    return percent;
-}
-Chart rankChart(int k) {
-    double[] percent = byRank(k);
-    return chart("The server that looks best gets %.0f%% of the requests".formatted(percent[0]))
-            .subtitle("best of " + k + "; ten servers whose figures do not change")
-            .x("the server's load figure").y("share of the requests (%)").bars("requests", numbered(0, 10), rounded(percent));
-}
-
 // %%
-knob("choices (k)", 1, 10, k -> rankChart(k)).at(2)
+Chooser rule(int k) {                          // our bestOf, for the charts to call
+    return (servers, load, random) -> bestOf(k, servers, load, random);
+}
+knob("choices (k)", 1, 10, k -> rankChart(k, rule(k))).at(2)
 
 // %% [markdown]
 // With two choices, the shares fall gently from 20% to nothing: the server that looks worst loses every comparison.
@@ -151,7 +105,7 @@ knob("choices (k)", 1, 10, k -> rankChart(k)).at(2)
 // or a database that all servers share goes down.
 
 // %%
-record Outage(double from, double to) {                    // in seconds
+record Outage(double from, double to) implements TimeSpan {    // in seconds
     static final Outage NONE = new Outage(0, 0);
     boolean at(Duration time) {
         return time.toMillis() >= 1_000 * from && time.toMillis() < 1_000 * to;
@@ -267,29 +221,21 @@ class Polling extends Balancer {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: site(server, balancers, balancer), ten servers of eight cores each; the results of a run; queuesOf(runs, k)
-Cluster<?> site(Supplier<Server> server, int balancers, Supplier<Balancer> balancer) {
-    return cluster(10, server).machine(Machine.cores(8)).probe("queue", ms(20), nodes -> nodes.getFirst().queue)
-            .with(balancers, balancer).latency(constant(micros(100))).withoutFields();
-}
-List<Balancer.Result> results(Run<?> run) {
-    return run.nodes().stream().flatMap(n -> n instanceof Balancer b ? b.results.stream() : Stream.<Balancer.Result>empty()).toList();
-}
-double meanMs(Run<?> run) { return results(run).stream().mapToDouble(r -> r.ms()).average().orElse(Double.NaN); }
-double failedPercent(Run<?> run, double from, double to) {
-    var period = new Outage(from, to);
-    return results(run).stream().filter(r -> period.at(r.sent())).mapToDouble(r -> r.ok() ? 0 : 100).average().orElse(Double.NaN);
-}
-distsys.see.Queues queuesOf(Map<Integer, Run<?>> byChoices, int k) {
-    var run = byChoices.get(k);
-    if (run == null) throw new IllegalArgumentException("there is no run for best of " + k + "; choose from " + byChoices.keySet());
-    return run.queues().upTo(100).title("Best of %d: a request takes %.0f ms on average".formatted(k, meanMs(run)))
-            .subtitle("five balancers act on the same reports; each server works on up to eight requests at a time");
-}
-
 // %% [markdown]
 // Our `site` has ten healthy servers with eight cores each. Five balancers keep them 75% busy.
+
+// %%
+Cluster<?> site(Supplier<Server> server, int balancers, Supplier<Balancer> balancer) {
+    return cluster(10, server).machine(Machine.cores(8))
+            .probe("queue", ms(20), nodes -> nodes.getFirst().queue)
+            .with(balancers, balancer).latency(constant(micros(100))).withoutFields();
+}
+Stream<Balancer.Result> results(Run<?> run) {
+    return run.nodesOf(Balancer.class).stream().flatMap(b -> b.results.stream());
+}
+double meanMs(Run<?> run) {
+    return results(run).mapToDouble(r -> r.ms()).average().orElse(Double.NaN);
+}
 
 // %%
 var refresh = ms(200);
@@ -298,7 +244,7 @@ for (int k : List.of(2, 10)) {
     herds.put(k, site(Server::new, 5, () -> new Polling(k, 120, refresh))
             .run(seconds(6)));
 }
-queuesOf(herds, 10)
+queuesOf(herds, 10, run -> meanMs(run))
 
 // %% [markdown]
 // With best of 10, one server looks quiet in some report, and every balancer sends it requests until the next one, long after it has
@@ -306,7 +252,7 @@ queuesOf(herds, 10)
 // is **herding**. Each figure was true when it was measured; acting on it made it false. Here is best of 2, with equally stale figures:
 
 // %%
-queuesOf(herds, 2)
+queuesOf(herds, 2, run -> meanMs(run))
 
 // %% [markdown]
 // The queues stay short, and requests take a third of the time. *Try it:* refresh every 5 ms, and the herd disappears. Then go back to
@@ -327,46 +273,12 @@ predict(oldNews, "", "random", "best of 2", "best of 3", "least loaded")
 //
 // <!-- reveal -->
 
-// %% jupyter={"source_hidden": true}
-// Helpers: brooker(k, interval), the mean seconds that a request spends in Brooker's model with our bestOf; staleChart(intervals)
-double brooker(int k, int interval) {
-    Draws random = Keyed.stream(1, 0, 0);
-    var all = IntStream.range(0, 10).boxed().toList();
-    int[] queues = new int[10], copy = new int[10];
-    long inside = 0, total = 0;
-    int duration = k == 1 ? 100_000 : 10_000;                               // random queues vary most, so their mean converges slowly
-    for (int second = 0; second < duration; second++) {
-        for (int s = 0; s < 10 && second % 8 == 0; s++) if (queues[s] > 0) { queues[s]--; inside--; }
-        if (second % interval == 0) copy = queues.clone();
-        queues[bestOf(k, all, copy, random)]++;
-        inside++;
-        total += inside;
-    }
-    return (double) total / duration;                                       // Little's law, with one arrival per second
-}
-String ruleName(int k) { return k == 1 ? "random" : k == 10 ? "least loaded" : "best of " + k; }
-Chart staleChart(int... intervals) {
-    int[] sorted = Arrays.stream(intervals).map(i -> Math.max(1, i)).sorted().distinct().toArray();
-    var chart = chart("Response time against the age of the figures")
-            .subtitle("Brooker's model: ten servers; at least 10,000 requests per point")
-            .x("refresh interval (s)").y("mean response time (s)").logX().logY();
-    double random = brooker(1, 1);                                          // it ignores the figures, so one run will do
-    for (int k : List.of(1, 2, 3, 10)) {
-        chart.line(ruleName(k), Arrays.stream(sorted).asDoubleStream().toArray(),
-                Arrays.stream(sorted).mapToDouble(interval -> k == 1 ? random : brooker(k, interval)).toArray());
-    }
-    return chart;
-}
-
 // %%
-staleChart(1, 3, 7, 12, 20, 50, 100)           // refresh intervals in s
+staleChart(k -> rule(k), 1, 3, 7, 12, 20, 50, 100)     // refresh intervals in s
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from those runs
-var at100 = new TreeMap<Double, Integer>();
-for (int k : List.of(1, 2, 3, 10)) at100.put(brooker(k, 100), k);
-int fastestAt100 = at100.firstEntry().getValue();
-reveal(oldNews, ruleName(fastestAt100))
+reveal(oldNews, fastestRule(k -> rule(k), 100))
 
 // %% [markdown]
 // The lowest line wins. With fresh figures that is least loaded, at 4.5 s; two choices take 7 s and random about 18 s. As the figures
@@ -387,6 +299,11 @@ reveal(oldNews, ruleName(fastestAt100))
 // Back to the black hole of section 1, now with our own classes.
 
 // %%
+double failedPercent(Run<?> run, double from, double to) {     // in seconds
+    var period = new Outage(from, to);
+    return results(run).filter(r -> period.at(r.sent()))
+            .mapToDouble(r -> r.ok() ? 0 : 100).average().orElse(Double.NaN);
+}
 var alwaysBroken = new Outage(0, 1_000);
 var failing = new TreeMap<Integer, Double>();
 for (int k : List.of(10, 2, 1)) {
@@ -443,34 +360,19 @@ class Ejecting extends Balancer {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: badDay(bug, database, balancer), a run of 11 s; errorChart(bug, database, balancers), bars for each outage
-Run<?> badDay(Outage bug, Outage database, Supplier<Balancer> balancer) {
-    return site(() -> new Server(bug, database), 1, balancer).run(seconds(11));
-}
-Chart errorChart(Outage bug, Outage database, Map<String, Supplier<Balancer>> balancers) {
-    var chart = chart("Failed requests in each outage").x("outage").y("failed requests (%)").yTo(100)
-            .subtitle("measured in the second half of the outage, when the balancer has had time to react");
-    var outages = new TreeMap<>(Map.of("one server is broken", bug, "the shared database is down", database));
-    outages.values().removeIf(o -> o.from() >= Math.min(11, o.to()));
-    balancers.keySet().stream().sorted(Comparator.comparing((String name) -> !name.startsWith("no ")).thenComparing(name -> name))
-            .forEach(name -> {
-                var run = badDay(bug, database, balancers.get(name));
-                chart.bars(name, outages.keySet().toArray(String[]::new), outages.values().stream()
-                        .mapToDouble(o -> Math.round(failedPercent(run, (o.from() + Math.min(11, o.to())) / 2, o.to()))).toArray());
-            });
-    return chart;
-}
-
 // %% [markdown]
 // We give it a bad day. First server 0 breaks. Later the database goes down, and 60% of the requests fail on *every* server.
 
 // %%
 Outage bugTime = new Outage(1, 3), databaseTime = new Outage(4, 8);   // seconds
-errorChart(bugTime, databaseTime, Map.of(
-        "no ejection", () -> new Balancer(2, 400),
-        "ejection", () -> new Ejecting(400, 0),                  // never panics
-        "ejection and panic", () -> new Ejecting(400, 5)))
+Run<?> badDay(Supplier<Balancer> balancer) {
+    return site(() -> new Server(bugTime, databaseTime), 1, balancer).run(seconds(11));
+}
+Map<String, Run<?>> days = Map.of(
+        "no ejection", badDay(() -> new Balancer(2, 400)),
+        "ejection", badDay(() -> new Ejecting(400, 0)),               // never panics
+        "ejection and panic", badDay(() -> new Ejecting(400, 5)));
+errorChart(days, bugTime, databaseTime, (run, from, to) -> failedPercent(run, from, to))
 
 // %% [markdown]
 // When one server is broken, ejection removes the black hole. But when the database is down, it is worse than doing nothing. Every server
@@ -491,15 +393,7 @@ errorChart(bugTime, databaseTime, Map.of(
 
 // %% jupyter={"source_hidden": true}
 // Drawing: what a balancer thinks of one server
-Map<String, String> nextStates(String state) {
-    return new TreeMap<>(switch (state) {
-        case "in service" -> Map.of("errors in a row", "ejected");
-        case "ejected" -> Map.of("readmitted", "slow start");
-        default -> Map.of("fails again", "ejected", "warmed up", "in service");
-    });
-}
-StateGraph.from("in service", state -> nextStates(state)).label(state -> state)
-        .title("Out quickly, back slowly").subtitle("one server, as one balancer sees it")
+statesOfAServer()
 
 // %% [markdown]
 // ## 6 · How real systems do it
@@ -676,7 +570,7 @@ grade("19c-balancer", MyPicker.class)
     double fourHundred = shares(10, 400)[0];
     assert Math.abs(fourHundred - 80) < 3 && shares(10, 100)[0] < 50 && shares(10, 2_000)[0] > 90 : fourHundred;
     assert Math.round(100 * StrictMath.pow(0.9, 6)) == 53 && Math.round(10_000 * StrictMath.pow(0.9, 63)) == 13 : "the arithmetic";
-    double[] two = byRank(2);
+    double[] two = byRank(rule(2));
     assert Math.round(two[0]) == 20 && two[9] == 0 && Arrays.stream(two).allMatch(share -> share <= two[0]) : Arrays.toString(two);
 
     double ratio = meanMs(herds.get(10)) / meanMs(herds.get(2));
@@ -684,16 +578,18 @@ grade("19c-balancer", MyPicker.class)
     assert Arrays.stream(herds.get(10).series("queue").values()).anyMatch(queue -> queue > 100) : "the herd";
     assert meanMs(site(Server::new, 5, () -> new Polling(10, 120, ms(5))).run(seconds(1))) < 110 : "fresh figures";
 
-    IntUnaryOperator fastest = interval -> Collections.min(List.of(2, 3, 10), Comparator.comparing(k -> brooker(k, interval)));
-    assert IntStream.of(1, 7, 12, 60).map(fastest).boxed().toList().equals(List.of(10, 3, 2, 2)) && fastestAt100 == 1 : "the order";
-    double random = brooker(1, 1);
-    assert Math.abs(random - 18) < 0.8 && Math.round(brooker(2, 1)) == 7 && Math.abs(brooker(10, 1) - 4.5) < 0.05 : random;
-    assert brooker(2, 60) < random && brooker(2, 70) > random && brooker(10, 20) > random : random;
+    IntFunction<Chooser> rules = k -> rule(k);
+    IntUnaryOperator fastest = interval -> Collections.min(List.of(2, 3, 10), Comparator.comparing(k -> brooker(rules, k, interval)));
+    assert IntStream.of(1, 7, 12, 60).map(fastest).boxed().toList().equals(List.of(10, 3, 2, 2)) : "the order";
+    assert fastestRule(rules, 100).equals("random") : "the order";
+    double random = brooker(rules, 1, 1);
+    assert Math.abs(random - 18) < 0.8 && Math.round(brooker(rules, 2, 1)) == 7 && Math.abs(brooker(rules, 10, 1) - 4.5) < 0.05 : random;
+    assert brooker(rules, 2, 60) < random && brooker(rules, 2, 70) > random && brooker(rules, 10, 20) > random : random;
 
     assert Math.abs(failing.get(10) - fourHundred) < 4 && failing.get(2) > 16 && failing.get(2) < 21 : failing;
     assert Math.abs(failing.get(1) - 10) < 2 : failing;
-    var ejecting = badDay(bugTime, databaseTime, () -> new Ejecting(400, 0));
-    var panicking = badDay(bugTime, databaseTime, () -> new Ejecting(400, 5));
+    var ejecting = badDay(() -> new Ejecting(400, 0));
+    var panicking = badDay(() -> new Ejecting(400, 5));
     assert failedPercent(ejecting, 1.5, 3) == 0 && failedPercent(ejecting, 6, 8) == 100 && failedPercent(ejecting, 9, 10) == 0 : "ejection";
     assert failedPercent(panicking, 1.5, 3) == 0 && Math.abs(failedPercent(panicking, 5, 7) - 60) < 4 : "panic";
 }
