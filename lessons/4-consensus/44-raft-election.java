@@ -18,11 +18,7 @@ lesson("44-raft-election", "0.1")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: five servers replace a crashed leader
-var usual = cluster(5, Raft::new).latency(constant(ms(2)))
-        .crash(s -> s.role() == Role.LEADER, ms(500)).run(ms(900));
-usual.timeline().states("{role}, term {currentTerm}").tone("down", "FOLLOWER")
-        .title("The leader crashes, and the other servers elect a new one")
-        .mark(e -> e.type().equals("RequestVote") && e.time() > ms(500).toNanos(), "n2 times out, and asks for votes")
+leaderIsReplaced()
 
 // %% [markdown]
 // Each lane is a server with a copy of the database. One of them, the **leader** (lesson 59's primary), decides the order of all writes. It
@@ -44,14 +40,6 @@ usual.timeline().states("{role}, term {currentTerm}").tone("down", "FOLLOWER")
 //
 // "150 to 300 ms" looks sloppy, so let's make every timeout exactly 150 ms. No server crashes, and every message arrives after 2 ms. Ten
 // seconds should be plenty to elect a leader.
-
-// %% jupyter={"source_hidden": true}
-// Drawing: the start of a run, with a title that says whether any server ever wins
-Shown firstElections(Run<?> run) {
-    var drawn = run.timeline().states("{role}, term {currentTerm}").tone("down", "FOLLOWER").between(ms(0), ms(800));
-    if (run.spans("role").stream().anyMatch(span -> span.is(Role.LEADER))) return drawn.title("This time, a server wins");
-    return drawn.title("Election after election, and no server wins").mark(e -> e.type().equals("RequestVote"), "each votes for itself");
-}
 
 // %%
 var sameForAll = Options.PAPER                         // the Raft paper's settings
@@ -90,13 +78,7 @@ firstElections(stuck)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the path of one write through a Raft cluster
-var oneWrite = cluster(3, Raft::new).seed(1).latency(constant(ms(2)))
-        .client("Ann", ann -> { ann.pause(ms(400)); new RaftClient(ann, 3).put("x", 1); }).run(ms(900));
-oneWrite.view(Views.RAFT).request("ClientRequest", -1).until("ClientReply").title("Every write goes through the leader")
-        .note("ClientRequest", "Ann sends her command to the leader, which appends it to its log.")
-        .note("AppendEntries", "The leader copies the new entry to the followers.")
-        .note("AppendEntriesReply", "Each follower stores the entry and confirms.")
-        .note("ClientReply", "A majority has the entry, so it is committed. The leader applies it and responds.").diagram()
+pathOfOneWrite()
 
 // %% [markdown]
 // Once the leader has stored its new entry on a majority of all servers, the entry is *committed*. As in lesson 41, that means final,
@@ -145,15 +127,7 @@ cluster(5, Raft::new).seed(1).run(seconds(1)).view(Views.RAFT)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: how a server changes its role (figure 4 of the Raft paper)
-Map<String, Role> changesFrom(Role role) {
-    return new TreeMap<>(switch (role) {
-        case FOLLOWER -> Map.of("times out", Role.CANDIDATE);
-        case CANDIDATE -> Map.of("wins a majority", Role.LEADER, "times out", Role.CANDIDATE, "is beaten", Role.FOLLOWER);
-        case LEADER -> Map.of("hears of a later term", Role.FOLLOWER);
-    });
-}
-StateGraph.from(Role.FOLLOWER, role -> changesFrom(role)).label(role -> role.name().toLowerCase())
-        .title("Three roles, and five ways to change").subtitle("a candidate is beaten if a rival wins, or if it hears of a later term")
+threeRoles()
 
 // %% [markdown]
 // ### Your turn: the vote
@@ -339,16 +313,6 @@ class Server extends ServerBase {
 // You will often read that Raft has one leader at a time. Is that true? Let's keep the leader running, but cut it off from the others for
 // 600 ms.
 
-// %% jupyter={"source_hidden": true}
-// Drawing: who leads when, pointing at the message that makes a leader step down
-Shown whoLeadsWhen(Run<?> run) {
-    var tenures = run.spans("role").stream().filter(span -> span.is(Role.LEADER) && span.to().toNanos() < run.trace().end()).toList();
-    Predicate<Event> deposes = e -> e.kind() == Kind.DELIVER
-            && tenures.stream().anyMatch(span -> span.node().equals(e.node()) && span.to().toNanos() == e.time());
-    return run.timeline().states("{role}, term {term}").tone("down", "FOLLOWER")
-            .mark(deposes, "hears of a later term, and steps down").title("Can two servers lead at the same time?");
-}
-
 // %%
 var cutOff = cluster(5, () -> new Server(150, 300)).seed(1)   // timeouts in ms
         .partition(s -> s.role == Role.LEADER, ms(400), ms(1000))   // from, until
@@ -405,14 +369,6 @@ distsys.levels.Levels.named("unsaved-vote")
 //
 // The model checker can do the same for any rule. Here it searches without rule 3, one vote per term, and then with it.
 
-// %% jupyter={"source_hidden": true}
-// Drawing: the votes that lead to a violation, or else the verdict
-Shown votesIn(Exploration<?> search) {
-    return search.verdict(view -> view.badge("term {term}").row("votes from", "votes").routine("Heartbeat")
-            .label("RequestVote", "vote for me?").label("Vote", "yes, in term {term}").label("Heartbeat", "heartbeat")
-            .title("Two servers lead the same term").subtitle("a shortest run that goes wrong"));
-}
-
 // %%
 var switched = ruleSwitch(3, () -> search(() -> new Server(150, 300)))
         .show(found -> votesIn(found));
@@ -437,14 +393,6 @@ switched
 // So far, any server could win. But followers make their logs match the leader's, so what if the winner has missed a write? Let's try it
 // with the complete `Raft`, changed so that its voters ignore the logs, as ours do. Server n0 is cut off while Ann writes `x = 1`, and
 // returns after a second.
-
-// %% jupyter={"source_hidden": true}
-// Drawing: the last election of a run
-Shown lastElection(Run<?> run) {
-    var drawn = run.view(Views.RAFT).request("RequestVote", -1).title("Who wins the last election?");
-    if (!run.failed() || !run.failure().contains("committed entries")) return drawn;
-    return drawn.violation(run.events().getLast()::equals, "It wins without Ann’s write.").title("The new leader lacks a committed entry");
-}
 
 // %%
 class Blind extends Raft {                 // any candidate's log will do
@@ -655,35 +603,24 @@ predict(outage, "", "still over 10 s", "about 3 s", "about 1 s", "about 0.3 s")
 //
 // <!-- reveal -->
 
-// %% jupyter={"source_hidden": true}
-// Helpers: outages(min, max, delay), the times in ms from a leader's crash to the next leader; outageChart(delay, min, max, min, max, …)
-double[] outages(int min, int max, int delay) {
+// %%
+double[] outages(int min, int max, int delay) {    // in ms, from crash to new leader
     Supplier<Server> n0Leads = () -> new Server(min, max) {
-        @Override protected void start() { super.start(); if (id().index() == 0) startElection(); }
+        @Override protected void start() {
+            super.start();
+            if (id().index() == 0) startElection();
+        }
     };
-    var crash = ms(2 * delay + min / 2);                                    // about halfway between two heartbeats
-    return cluster(5, n0Leads).latency(uniform(ms(delay), ms(delay + 1))).withoutFields().crash(0, crash).until(crash.plusSeconds(10))
-            .seeds(1, 100).timeUntil(crash, servers -> servers.stream().anyMatch(s -> s.role == Role.LEADER));
-}
-Chart outageChart(int delay, int... ranges) {
-    var chart = Chart.cdf("Time without a leader, by range of timeouts").x("time since the crash (ms)").logX()
-            .y("trials with a new leader (%)")
-            .subtitle("5 servers, messages take %d to %d ms; 100 trials per line".formatted(delay, delay + 1));
-    for (int i = 0; i + 1 < ranges.length; i += 2) {
-        int min = Math.min(ranges[i], ranges[i + 1]), max = Math.max(ranges[i], ranges[i + 1]);
-        chart.cdfUpTo(10_000, min + "–" + max + " ms", outages(min, max, delay));
-    }
-    return chart;
-}
-
-// %% jupyter={"source_hidden": true}
-// Helpers: median(times), and the option of the prediction that is closest to a time
-double median(double[] times) { return Arrays.stream(times).sorted().toArray()[(times.length - 1) / 2]; }
-String closestOption(double ms) {
-    return ms < 550 ? "about 0.3 s" : ms < 1700 ? "about 1 s" : ms < 10_000 ? "about 3 s" : "still over 10 s";
+    var crash = ms(2 * delay + min / 2);           // about midway between heartbeats
+    return cluster(5, n0Leads).latency(uniform(ms(delay), ms(delay + 1)))
+            .withoutFields().crash(0, crash).until(crash.plusSeconds(10)).seeds(1, 100)
+            .timeUntil(crash, all -> all.stream().anyMatch(s -> s.role == Role.LEADER));
 }
 
 // %%
+Chart outageChart(int delay, int... ranges) {
+    return linePerRange(delay, ranges, (min, max) -> outages(min, max, delay));
+}
 var measured = outageChart(2,   // message delay in ms, then ranges of timeouts
         150, 300,
         150, 155,
@@ -708,16 +645,6 @@ reveal(outage, closestOption(median(outages(150, 155, 2))))
 // ### The server that comes back: pre-vote
 //
 // This time we cut off a *follower*. The other four still have their leader, so what harm could it do?
-
-// %% jupyter={"source_hidden": true}
-// Helper: whoLed(run) makes a title that names the leaders of a run
-String whoLed(Run<?> run) {
-    var leaders = run.spans("role").stream().filter(span -> span.is(Role.LEADER)).map(span -> span.node().name()).toList();
-    if (leaders.isEmpty()) return "No server ever becomes the leader in this run";
-    if (leaders.size() == 1) return leaders.getFirst() + " is the only leader in this run";
-    if (leaders.size() > 4) return "A leader is elected " + leaders.size() + " times";
-    return "Elected as leader: " + String.join(", then ", leaders);
-}
 
 // %%
 Cluster<Server> oneAway(Supplier<Server> server) {
@@ -882,9 +809,10 @@ knob("message delay (ms)", 1, 10,
 // %% tags=["check"]
 {
     Function<Run<?>, List<Span>> tenures = run -> run.spans("role", "term").stream().filter(s -> s.is(Role.LEADER)).toList();
+    var usual = usualFailover();
     assert whoLed(usual).matches("Elected as leader: n\\d, then n\\d") : whoLed(usual);
     assert stuck.nodes().stream().allMatch(s -> s.role() == Role.CANDIDATE && s.term() == 66) && whoLed(stuck).startsWith("No") : "stuck";
-    assert oneWrite.sent("ClientReply") == 1 : "the write";
+    assert oneWrite().sent("ClientReply") == 1 : "the write";
     var leaders = tenures.apply(failover);
     assert leaders.size() == 2 && failover.nodes().stream().allMatch(s -> s.term == 2) && leaders.getFirst().node().index() != 0 : leaders;
     assert tenures.apply(failover.crashing("n0", ms(400), null)).stream()
