@@ -15,47 +15,8 @@ import distsys.run.explore.State;
 lesson("41-commit-protocols", "0.1")
 
 // %% jupyter={"source_hidden": true}
-// Helpers: a party that does nothing yet, the sale's three nodes, their picture, and the opening run
-class Blank extends Party {
-    @Override protected void begin() {}
-    @Override protected void prepare() {}
-    @Override protected void vote(NodeId from, boolean vote) {}
-    @Override protected void decision(boolean commit) {}
-    @Override protected void question(NodeId from) {}
-    @Override protected void late() {}
-    @Override protected void recover() {}
-    Blank overdrawn() {
-        if (id().name().equals("bankA")) receive(id(), new Impossible());
-        return this;
-    }
-}
-int SHOP = 0, BANK_A = 1, BANK_B = 2;
-Cluster<Party> sale(Supplier<Party> protocol) { return cluster(3, protocol).names("shop", "bankA", "bankB").latency(constant(ms(5))); }
-Cluster<Party> overdrawnSale(Supplier<Blank> protocol) { return sale(() -> protocol.get().overdrawn()); }
-boolean torn(List<Party> nodes) { return nodes.stream().map(Party::finished).filter(end -> end != null).distinct().count() > 1; }
-String ending(Run<Party> run) {
-    if (torn(run.nodes())) return "The sale is torn";
-    if (run.nodes().stream().anyMatch(node -> node.finished() == null)) return "The sale is still open";
-    return run.node(SHOP).finished() ? "All three commit" : "All three abort";
-}
-int euros(Party bank) { return Boolean.TRUE.equals(bank.finished()) ? 30 : 0; }
-Predicate<Event> sends(String node, String type) {
-    return e -> e.kind() == Kind.SEND && e.from().name().equals(node) && e.type().equals(type);
-}
-distsys.see.StateTimeline drawSale(Run<Party> run) {
-    var lanes = run.timeline().rows("bankA", "shop", "bankB").states("{finished?committed:aborted}")
-            .afterSending("Prepare", "collects votes").afterSending("Vote", "{yes?in doubt:voted no}")
-            .message("Prepare", "prepare").message("Vote", "{yes?yes:no}").message("Decision", "{commit?commit:abort}")
-            .message("Question", "decided?").title(ending(run))
-            .subtitle("Ann has paid %d euros, and Bob has received %d".formatted(euros(run.node(BANK_A)), euros(run.node(BANK_B))));
-    if (!torn(run.nodes())) return lanes;
-    return lanes.violation(e -> e.kind() == Kind.LOG && e.node().index() != SHOP && e.payload().contains(Party.ABORTS),
-            "aborts, although another node has committed");
-}
-drawSale(overdrawnSale(() -> new Blank() {
-    @Override protected void begin() { finish(true); tell(new Decision(true)); }
-    @Override protected void decision(boolean commit) { finish(commit && possible()); }
-}).run(ms(30))).between(ms(5), ms(30)).title("Bob receives 30 euros that nobody has paid").subtitle("Ann has only 10 euros at bankA")
+// Drawing: a sale in which the shop decides without asking
+tornSale()
 
 // %% [markdown]
 // The shop records the sale and tells both banks to *commit*: to make the change for good. Bob's bank does. But Ann has only 10 euros, so
@@ -402,19 +363,15 @@ predict(question, "", "commit: both have voted yes",
 
 // %% jupyter={"source_hidden": true}
 // The shop crashes just after it has saved "commit"
-Cluster<Party> silentShop() { return sale(TwoPhase::new).crash(SHOP, ms(19), null, 1); }
-drawSale(silentShop().run(ms(90))).between(ms(5), ms(75)).mark(e -> e.kind() == Kind.CRASH, "saves commit")
-        .title("Run 1: the shop has committed").subtitle("both votes arrive")
+silentAfterCommit()
 
 // %% jupyter={"source_hidden": true}
 // The shop crashes just after it has saved "abort"
-drawSale(silentShop().partition(ms(17), ms(22), BANK_B).run(ms(90))).between(ms(5), ms(75)).mark(e -> e.kind() == Kind.CRASH, "saves abort")
-        .title("Run 2: the shop has aborted, and the banks see no difference").subtitle("one vote is lost, so the shop times out")
+silentAfterAbort()
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction
-String banksMay = "only wait";
-reveal(question, banksMay)
+reveal(question, BANKS_MAY)
 
 // %% [markdown]
 // The banks can only wait, because either guess could tear the sale.
@@ -630,37 +587,18 @@ class TwoPC extends Site {
     void inDoubt() { send(coordinator(), new Question()); startTimer(); }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: disagree(nodes), sites(protocol), outcome(run), cards(view), messages(run)
+// %% [markdown]
+// To test it, we need to recognize a torn sale, to run the three sites, and to let the model checker search their runs.
+
+// %%
 boolean disagree(List<? extends Site> nodes) {
-    var phases = nodes.stream().map(node -> node.phase).toList();
-    return phases.contains(Site.Phase.COMMITTED) && phases.contains(Site.Phase.ABORTED);
+    return nodes.stream().anyMatch(node -> node.phase == Site.Phase.COMMITTED)
+        && nodes.stream().anyMatch(node -> node.phase == Site.Phase.ABORTED);
 }
 Cluster<Site> sites(Supplier<? extends Site> protocol) {
     Cluster<Site> nodes = cluster(3, protocol);
     return nodes.names("shop", "bankA", "bankB").latency(constant(ms(5)));
 }
-String outcome(Run<Site> run) {
-    var banks = run.nodes().stream().skip(1)
-            .map(bank -> (bank.decided() ? "has " : "is still ") + bank.phase.name().toLowerCase()).toList();
-    if (banks.getFirst().equals(banks.getLast())) return "At the end, each bank " + banks.getFirst();
-    return "At the end, bankA " + banks.getFirst() + " and bankB " + banks.getLast();
-}
-distsys.ClusterView cards(distsys.ClusterView view) {
-    return view.colour("phase").rows().label("PreCommit", "precommit").label("Ack", "ack").label("StateRequest", "your state?")
-            .label("Prepare", "prepare").label("Vote", "{yes?yes:no}").label("Decision", "{commit?commit:abort}")
-            .label("Question", "decided yet?");
-}
-distsys.see.SpaceTime messages(Run<Site> run) {
-    return run.spaceTime().byStep().fields("phase").title(outcome(run)).saying(m -> switch (m) {
-        case "Vote(yes=true)" -> "yes";
-        case "Vote(yes=false)" -> "no";
-        case "Decision(commit=true)" -> "commit";
-        case "Decision(commit=false)" -> "abort";
-        default -> m.replace("()", "").replace("phase=", "");
-    });
-}
-
 Exploration<TwoPC> searchSites(Supplier<TwoPC> protocol) {
     return explore(3, protocol).names("shop", "bankA", "bankB")
         .duplicating().crashes(1).restarts(1)                   // at most
@@ -718,18 +656,12 @@ distsys.levels.Levels.named("bad-news-first")
 // of messages and timeouts, with duplicates and at most one crash and restart. With the shop's two lines in their original order, it finds
 // no torn sale. With the lines swapped, it finds this one.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: search(protocol), counterexample(search)
-Exploration<Party> search(Supplier<Party> protocol) {
-    return explore(3, protocol).names("shop", "bankA", "bankB").duplicating().crashes(1).restarts(1)
-            .always("all or nothing", s -> !torn(s.nodes()));
-}
-Object counterexample(Exploration<Party> found) {
-    return found.verdict(view -> view.colour("{finished?committed:aborted}").rows().label("Prepare", "prepare")
-            .label("Vote", "{yes?yes:no}").label("Decision", "{commit?commit:abort}").label("Question", "decided?"));
-}
-
 // %%
+Exploration<Party> search(Supplier<Party> protocol) {
+    return explore(3, protocol).names("shop", "bankA", "bankB")
+        .duplicating().crashes(1).restarts(1)                   // at most
+        .always("all or nothing", s -> !torn(s.nodes()));
+}
 counterexample(search(TellsFirst::new))
 
 // %% [markdown]
@@ -841,21 +773,30 @@ knob("the coordinator crashes at (ms)", 11, 29, at ->
 // finish. For a harder test we add a third bank, and crash the shop *and* its first backup for good, each before any one of its sends or
 // disk writes.
 
-// %% jupyter={"source_hidden": true}
-// Helper: everyCrash(protocol)
+// %%
 record Tally(int runs, int torn, int blocked) {
-    @Override public String toString() { return "%d runs, %d torn, %d with a blocked survivor".formatted(runs, torn, blocked); }
+    @Override public String toString() {
+        return runs + " runs, " + torn + " torn, " + blocked
+            + " with a blocked survivor";
+    }
 }
 Tally everyCrash(Supplier<? extends Site> protocol) {
-    int runs = 0, torn = 0, blocked = 0, most = 16;   // no node makes more sends and writes than this
-    for (int shop = 0; shop <= most; shop++) for (int backup = 0; backup <= most; backup++) {
-        Cluster<Site> nodes = cluster(4, protocol);
-        var run = nodes.latency(constant(ms(5))).withoutFields().crash(0, ms(1), null, shop).crash(1, ms(1), null, backup).run(ms(600));
-        var down = run.orThrow().trace().ofKind(Kind.CRASH).stream().map(e -> e.node().index()).toList();
-        runs++;
-        if (disagree(run.nodes())) torn++;
-        if (IntStream.range(0, 4).anyMatch(i -> !down.contains(i) && !run.node(i).decided())) blocked++;
-        if (!down.contains(1)) break;                 // the backup has no later moment at which to crash
+    Cluster<Site> nodes = cluster(4, protocol);
+    int runs = 0, torn = 0, blocked = 0;
+    int most = 16;                           // no node makes more sends and writes
+    for (int shop = 0; shop <= most; shop++) {
+        for (int backup = 0; backup <= most; backup++) {
+            var run = nodes.latency(constant(ms(5))).withoutFields()
+                .crash(0, ms(1), null, shop).crash(1, ms(1), null, backup)
+                .run(ms(600)).orThrow();
+            var down = run.trace().ofKind(Kind.CRASH).stream()
+                .map(e -> e.node().index()).toList();
+            var survivors = IntStream.range(0, 4).filter(i -> !down.contains(i));
+            runs++;
+            if (disagree(run.nodes())) torn++;
+            if (survivors.anyMatch(i -> !run.node(i).decided())) blocked++;
+            if (!down.contains(1)) break;    // the backup has no later moment to crash
+        }
     }
     return new Tally(runs, torn, blocked);
 }
@@ -888,15 +829,13 @@ messages(cut)
 // considered the others dead, found no precommitted node, and aborted. Each side followed the rules, but silence did not mean a crash.
 // Let's start the partition at every millisecond, and isolate each node in turn.
 
-// %% jupyter={"source_hidden": true}
-// Helper: tornSales(protocol, starts)
+// %%
 double[] tornSales(Supplier<? extends Site> protocol, double[] starts) {
     return DoubleStream.of(starts).map(at -> IntStream.range(0, 3)
-            .mapToObj(node -> sites(protocol).withoutFields().partition(ms((long) at), ms(300), node).run(ms(600)).orThrow())
-            .filter(run -> disagree(run.nodes())).count()).toArray();
+        .mapToObj(node -> sites(protocol).withoutFields()
+            .partition(ms((long) at), ms(300), node).run(ms(600)).orThrow())
+        .filter(run -> disagree(run.nodes())).count()).toArray();
 }
-
-// %%
 double[] starts = IntStream.rangeClosed(10, 35).asDoubleStream().toArray();
 chart("Which partitions tear the sale?")
     .x("start of the partition (ms)").y("torn sales, out of three").yFrom(0)
@@ -928,16 +867,19 @@ chart("Which partitions tear the sale?")
 // also skips the first disk write that ours makes: if it has no record of a transaction, it answers "abort" (*presumed abort*). The larger
 // cost is often the locks:
 
-// %% jupyter={"source_hidden": true}
-// Helper: lockedFor(protocol, outages)
+// %%
 double inDoubtMillis(Run<Site> run) {
-    return run.spans("phase").stream().filter(span -> span.node().index() == 1)
-            .filter(span -> span.is(Site.Phase.PREPARED) || span.is(Site.Phase.PRECOMMITTED))
-            .mapToDouble(span -> span.length().toMillis()).sum();
+    return run.spans("phase").stream().filter(span -> span.node().index() == BANK_A)
+        .filter(span -> span.is(Site.Phase.PREPARED)
+            || span.is(Site.Phase.PRECOMMITTED))
+        .mapToDouble(span -> span.length().toMillis()).sum();
 }
 double[] lockedFor(Supplier<? extends Site> protocol, double[] outages) {
-    return DoubleStream.of(outages).mapToLong(t -> 18 + (long) t)
-            .mapToDouble(back -> inDoubtMillis(sites(protocol).crash(0, ms(18), ms(back)).run(ms(back + 500)).orThrow())).toArray();
+    return DoubleStream.of(outages).map(outage -> {
+        Duration back = ms(18 + (long) outage);
+        var run = sites(protocol).crash(SHOP, ms(18), back).run(back.plusMillis(500));
+        return inDoubtMillis(run.orThrow());
+    }).toArray();
 }
 
 // %%
@@ -1120,8 +1062,8 @@ specification.states() + " states"
     }
     var afterCommit = sale(Fearful::new).crash(SHOP, ms(19), null, 1).run(ms(300));                    // run 1, and the banks abort
     var afterAbort = sale(Hopeful::new).crash(SHOP, ms(19), null, 1).partition(ms(17), ms(22), BANK_B).run(ms(300));    // run 2
-    assert banksMay.equals(!torn(afterAbort.nodes()) ? "commit: both have voted yes"
-            : !torn(afterCommit.nodes()) ? "abort: neither has heard of a commit" : "only wait") : banksMay;
+    assert BANKS_MAY.equals(!torn(afterAbort.nodes()) ? "commit: both have voted yes"
+            : !torn(afterCommit.nodes()) ? "abort: neither has heard of a commit" : "only wait") : BANKS_MAY;
     var inTime = drawSale(sale(TwoPhase::new).crash(SHOP, ms(25), ms(205)).run(ms(260)));
     assert !inTime.mark(sends("bankB", "Question"), "waits").text().contains("waits") : "the slider's callout goes away";
     for (int at = 11; at <= 29; at++) {
