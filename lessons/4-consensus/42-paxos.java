@@ -16,28 +16,7 @@ lesson("42-paxos", "0.1")
 
 // %% jupyter={"source_hidden": true}
 // The opening picture: a plain majority vote
-class PlainVote extends Node<Object> {
-    record Campaign(String drink, List<NodeId> voters) {}
-    record Ask(String drink) {}
-    record Yes(String drink) {}
-    String vote, winner;
-    int yeses;
-
-    @Override protected void start() {
-        if (id().name().equals("P")) after(ms(1), new Campaign("tea", members().subList(1, 3)));
-        if (id().name().equals("Q")) after(ms(16), new Campaign("coffee", members().subList(2, 4)));
-    }
-    @Override protected void receive(NodeId from, Object message) {
-        if (message instanceof Campaign c) for (NodeId voter : c.voters()) send(voter, new Ask(c.drink()));
-        if (message instanceof Ask(String drink)) { vote = drink; send(from, new Yes(drink)); }
-        if (message instanceof Yes(String drink) && ++yeses == 2) { winner = drink; log(drink); }
-    }
-}
-cluster(5, PlainVote::new).names("P", "A", "B", "C", "Q").latency(constant(ms(5))).run().timeline()
-        .states("{winner} has won | {vote}").message("Ask", "{drink}?").message("Yes", "yes")
-        .follow("tea", "coffee").between(ms(0), ms(40))
-        .violation(e -> e.kind() == Kind.LOG && e.payload().contains("coffee"), "a second winner")
-        .title("Tea wins a majority, and so does coffee").subtitle("P reaches A and B; Q reaches B and C")
+twoWinners()
 
 // %% [markdown]
 // Each lane is a server. A and B vote for tea, so P orders tea. Then B and C vote for coffee, so Q orders
@@ -74,90 +53,9 @@ cluster(5, PlainVote::new).names("P", "A", "B", "C", "Q").latency(constant(ms(5)
 // **Attempt 1: accept every proposal.** We play the network by hand, on a `Whiteboard` whose rules we fill in. `accept("P", "A B")` means
 // that P's request to accept its proposal reaches A and B, but not C. Here is the opening run again, step by step.
 
-// %% jupyter={"source_hidden": true}
-// Helper: Whiteboard delivers requests to three acceptors, in the order given, and draws a table. Subclasses supply the rules.
-record Proposal(int ballot, String value) {
-    @Override public String toString() { return ballot + ": " + value; }
-}
-String drink(int ballot) { return List.of("tea", "coffee", "juice", "milk").get((ballot - 1) % 4); }
-
-class Voter { int promised; Proposal vote; }
-
-abstract class AcceptorTable implements Shown {
-    final Map<String, Voter> voters = new TreeMap<>();
-    final Set<String> chosen = new LinkedHashSet<>();
-    final List<UnaryOperator<Grid>> rows = new ArrayList<>();
-
-    AcceptorTable() { for (String name : List.of("A", "B", "C")) voters.put(name, new Voter()); }
-
-    void addRow(String step, String result) {
-        var cells = new ArrayList<Grid.Cell>(List.of(Grid.Cell.wide(result)));
-        for (Voter a : voters.values()) {
-            cells.add(Grid.Cell.wide((a.vote == null ? "no vote" : a.vote) + (a.promised > 0 ? ", promised " + a.promised : "")));
-        }
-        String values = String.join(" and ", chosen);
-        cells.add(chosen.size() > 1 ? Grid.Cell.broken("✗ " + values, "") : Grid.Cell.of(chosen.isEmpty() ? "nothing" : values));
-        rows.add(grid -> grid.row(step, cells));
-    }
-    Grid grid() {
-        String title = chosen.isEmpty() ? "No value is chosen"
-                : (chosen.size() == 1 ? "One value is chosen: " : "More than one value is chosen: ") + String.join(" and ", chosen);
-        Grid grid = Grid.of(title, "the acceptors after each step").heads("step", List.of("result", "A", "B", "C", "chosen"));
-        for (var row : rows) grid = row.apply(grid);
-        return grid;
-    }
-    @Override public String text() { return grid().text(); }
-    @Override public String html() { return grid().html(); }
-}
-
-abstract class Whiteboard extends AcceptorTable {
-    final Map<Integer, Map<String, Proposal>> replies = new TreeMap<>();   // by ballot, in order of arrival
-    final Map<Integer, String> values = new TreeMap<>();                   // one value per ballot
-    final Map<Integer, Set<String>> acceptedBy = new TreeMap<>();
-
-    abstract boolean accepts(Voter acceptor, int ballot);
-    void prepared(Voter acceptor, int ballot) {}
-    String pick(String own, List<Proposal> votes) { return own; }
-
-    Whiteboard prepare(String proposer, String reached) {
-        int ballot = proposer.charAt(0) - 'P' + 1;
-        var heard = replies.computeIfAbsent(ballot, _ -> new LinkedHashMap<>());
-        for (String name : reached.split(" ")) {
-            if (ballot < voters.get(name).promised) continue;
-            prepared(voters.get(name), ballot);
-            heard.put(name, voters.get(name).vote);
-        }
-        String votes = heard.values().stream().filter(Objects::nonNull).map(Proposal::toString).collect(Collectors.joining(", then "));
-        addRow("%s prepares %d at %s".formatted(proposer, ballot, reached), "hears of " + (votes.isEmpty() ? "no vote" : votes));
-        return this;
-    }
-    Whiteboard accept(String proposer, String reached) {
-        int ballot = proposer.charAt(0) - 'P' + 1;
-        if (replies.containsKey(ballot) && replies.get(ballot).size() < 2) {
-            addRow(proposer + " proposes nothing", "no majority has replied");
-            return this;
-        }
-        var votes = replies.getOrDefault(ballot, new TreeMap<>()).values().stream().filter(Objects::nonNull).toList();
-        var proposal = new Proposal(ballot, values.computeIfAbsent(ballot, _ -> pick(drink(ballot), votes)));
-        var yes = new TreeSet<String>();
-        for (String name : reached.split(" ")) {
-            if (accepts(voters.get(name), ballot)) { voters.get(name).vote = proposal; yes.add(name); }
-        }
-        acceptedBy.computeIfAbsent(ballot, _ -> new TreeSet<>()).addAll(yes);
-        if (acceptedBy.get(ballot).size() >= 2) chosen.add(proposal.value());
-        addRow(proposer + " sends " + proposal + " to " + reached, yes.isEmpty() ? "refused" : "accepted by " + String.join(" ", yes));
-        return this;
-    }
-    Whiteboard erase(String acceptor) {
-        voters.put(acceptor, new Voter());
-        addRow(acceptor + " restarts without a disk", "forgets everything");
-        return this;
-    }
-}
-
 // %%
 class AcceptAll extends Whiteboard {
-    boolean accepts(Voter acceptor, int ballot) { return true; }
+    public boolean accepts(Voter acceptor, int ballot) { return true; }
 }
 var attempt1 = new AcceptAll().accept("P", "A B").accept("Q", "B C");
 attempt1
@@ -182,7 +80,7 @@ predict(question, "", "its own value, if it is quick",
 
 // %%
 class FirstOnly extends Whiteboard {
-    boolean accepts(Voter acceptor, int ballot) { return acceptor.vote == null; }
+    public boolean accepts(Voter acceptor, int ballot) { return acceptor.vote == null; }
 }
 var attempt2 = new FirstOnly().accept("P", "A").accept("Q", "B").accept("R", "C")
         .accept("P", "B C");                              // P's other copies arrive
@@ -206,7 +104,7 @@ attempt2
 
 // %%
 class AskFirst extends AcceptAll {
-    String pick(String own, List<Proposal> votes) {       // the last one heard of
+    public String pick(String own, List<Proposal> votes) {    // the last one heard of
         return votes.isEmpty() ? own : votes.getLast().value();
     }
 }
@@ -229,8 +127,8 @@ attempt3
 
 // %%
 class Promising extends AskFirst {
-    void prepared(Voter acceptor, int ballot) { acceptor.promised = ballot; }
-    boolean accepts(Voter acceptor, int ballot) {
+    public void prepared(Voter acceptor, int ballot) { acceptor.promised = ballot; }
+    public boolean accepts(Voter acceptor, int ballot) {
         if (ballot < acceptor.promised) return false;
         acceptor.promised = ballot;
         return true;
@@ -254,7 +152,7 @@ threeBallots(new Promising())
 
 // %%
 class Highest extends Promising {
-    String pick(String own, List<Proposal> votes) {
+    public String pick(String own, List<Proposal> votes) {
         return votes.stream().max(Comparator.comparing(Proposal::ballot))
                 .map(Proposal::value).orElse(own);
     }
@@ -355,41 +253,12 @@ class Proposer extends Agent {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: paxos(acceptors, proposers, …) builds a cluster, cards(view) and bars(run) draw it, chosenValues(nodes) judges it
-String[] letters(int acceptors, int proposers) {
-    return IntStream.concat(IntStream.range('A', 'A' + acceptors), IntStream.range('P', 'P' + proposers))
-            .mapToObj(Character::toString).toArray(String[]::new);
-}
-Cluster<Node<?>> paxos(int acceptors, int proposers, Supplier<Proposer> proposer) {
-    return cluster(acceptors, Acceptor::new).with(proposers, proposer).names(letters(acceptors, proposers)).latency(constant(ms(5)));
-}
-ClusterView cards(ClusterView view) {
-    return view.colour("{ballot?proposer} | acceptor").badge("ballot {ballot}").timers()
-            .row("promised", "promised").row("vote", "{vote.ballot}: {vote.value}").row("value", "value").row("learned", "learned")
-            .label("Prepare", "Prepare {ballot}").label("Promise", "Promise, vote {vote.ballot}: {vote.value} | Promise, no vote")
-            .label("Accept", "Accept {proposal.ballot}: {proposal.value}").label("Accepted", "Accepted {ballot}");
-}
-Set<String> chosenValues(List<? extends Node<?>> nodes) {
-    var accepted = new ArrayList<Proposal>();
-    int acceptors = 0;
-    for (var node : nodes) if (node instanceof Acceptor a) { acceptors++; accepted.addAll(a.history); }
-    var values = new TreeSet<String>();
-    for (Proposal p : accepted) if (Collections.frequency(accepted, p) > acceptors / 2) values.add(p.value());
-    return values;
-}
-StateTimeline bars(Run<Node<?>> run) {
-    return run.timeline().rows("P", "B", "Q").states("{learned} learned | {vote.value}").afterSending("Promise", "promised {ballot}")
-            .message("Prepare", "prepare {ballot}").message("Accept", "{proposal.value}?")
-            .message("Accepted", "accepted").follow("tea", "coffee")
-            .title("Chosen: " + String.join(" and ", chosenValues(run.nodes()))).subtitle("Promise messages are not drawn");
-}
-List<String> learnedValues(Run<Node<?>> run) {
-    return run.nodes().stream().map(n -> n instanceof Proposer p ? p.learned : null).filter(Objects::nonNull).distinct().toList();
-}
-
 // %%
-var calm = paxos(3, 1, () -> new Proposer(0)).run();      // acceptors, proposers
+Cluster<Node<?>> paxos(int acceptors, int proposers, Supplier<Proposer> proposer) {
+    return cluster(acceptors, Acceptor::new).with(proposers, proposer)
+            .names(letters(acceptors, proposers)).latency(constant(ms(5)));
+}
+var calm = paxos(3, 1, () -> new Proposer(0)).run();
 cards(calm.view()).tiers("Acceptor").title("The two phases of Paxos").diagram()
     .note("Prepare", "Phase 1: the proposer announces its ballot.")
     .note("Promise", "Acceptors promise to refuse lower ballots, and report votes.")
@@ -522,13 +391,27 @@ grade("42-paxos", MyPaxos.class)
 // Let's take rule 3 out of `Acceptor`, and delay P's `Accept` until Q has finished. All three acceptors do the same, so we draw only B.
 
 // %%
+Set<String> chosenValues(List<? extends Node<?>> nodes) {
+    var accepted = new ArrayList<Proposal>();
+    int acceptors = 0;
+    for (var node : nodes) {
+        if (node instanceof Acceptor a) { acceptors++; accepted.addAll(a.history); }
+    }
+    var values = new TreeSet<String>();
+    for (Proposal p : accepted) {                    // has a majority accepted it?
+        if (Collections.frequency(accepted, p) > acceptors / 2) values.add(p.value());
+    }
+    return values;
+}
+
+// %%
 Run<Node<?>> overtaken() {
     var delay = new distsys.run.Fault.Late(ms(0), ms(12), "Accept", ms(30));
     return paxos(3, 2, () -> new Proposer(15)).fault(delay).run();
 }
 ruleSwitch(3, () -> overtaken())
     .check("at most one value is chosen", run -> chosenValues(run.nodes()).size() <= 1)
-    .show(run -> bars(run).between(ms(0), ms(75)))
+    .show(run -> bars(run, chosenValues(run.nodes())).between(ms(0), ms(75)))
 
 // %% [markdown]
 // Without the rule, B lets the late tea replace coffee, and the proposers learn different values. With it, P gets no reply. Under
@@ -553,6 +436,10 @@ grade("42-paxos", MyPaxos.class)
 // In this run Q starts 30 ms after P. Click a message to lose it or to crash its sender, and watch which value is learned.
 
 // %%
+List<String> learnedValues(Run<?> run) {
+    return run.nodesOf(Proposer.class).stream().map(p -> p.learned)
+            .filter(Objects::nonNull).distinct().toList();
+}
 var turns = paxos(3, 2, () -> new Proposer(30)).run();
 turns.touch().hide("Start").fields("learned")
     .label("Promise", "voted {vote.value} | no vote")
@@ -601,17 +488,17 @@ mixed
 // and neither gets anywhere: a **livelock**. Below, they start 30 ms apart and retry every 60 ms, although a whole ballot takes 100 ms.
 // All acceptors would do the same, so we draw only one.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: Duellist is a Proposer that retries; duelPicture(run); duel(extra), the time in ms until a value is chosen, for each seed
-class Duellist extends Proposer {
+// %%
+class Duellist extends Proposer {                    // a proposer that retries
     final int extra;
 
     Duellist(int extra) { super(30); this.extra = extra; }
 
-    @Override protected void start() { super.start(); ballot -= group().size(); }   // each Start adds it again
+    @Override protected void start() { super.start(); ballot -= group().size(); }
     @Override protected void receive(NodeId from, Object message) {
-        if (message instanceof Promise p && p.ballot() != ballot || message instanceof Accepted a && a.ballot() != ballot) return;
-        if (message instanceof Start) {
+        if (message instanceof Promise p && p.ballot() != ballot) return;
+        if (message instanceof Accepted a && a.ballot() != ballot) return;
+        if (message instanceof Start) {              // P: 1, 3, 5, …; Q: 2, 4, 6, …
             ballot += group().size();
             promises = accepts = 0;
             highest = null;
@@ -621,27 +508,23 @@ class Duellist extends Proposer {
         super.receive(from, message);
     }
 }
-int LIMIT = 1000;   // ms
-distsys.see.SpaceTime duelPicture(Run<Node<?>> run) {
-    return run.spaceTime().rows("P", "A", "Q").arriving().withoutFields()
-            .saying(m -> m.replaceAll("^(\\w+)\\D*(\\d+).*", "$1 $2"))
-            .title(chosenValues(run.nodes()).isEmpty() ? "No value is chosen in this run" : "A value is chosen in this run");
-}
-double[] duel(int extra) {
-    return paxos(3, 2, () -> new Duellist(extra)).latency(uniform(ms(22), ms(28))).withoutFields().until(ms(LIMIT))
-            .seeds(1, 50).timeUntil(ms(0), nodes -> !chosenValues(nodes).isEmpty());
-}
 
 // %%
 var livelock = paxos(1, 2, () -> new Duellist(0))        // no extra wait
         .latency(constant(ms(25))).run(ms(170));
-duelPicture(livelock)
+duelPicture(livelock, chosenValues(livelock.nodes()))
 
 // %% [markdown]
 // Follow A's line. It promises 1, then 2, so it refuses `Accept 1` and sends no reply. It promises 3 before `Accept 2` arrives, and 4
 // before `Accept 3`. Every proposal is one ballot too late. Now we go back to three acceptors, and add a random extra wait to each retry.
 
 // %%
+int LIMIT = 1000;                                    // ms
+double[] duel(int extra) {                           // for each seed, ms until a choice
+    return paxos(3, 2, () -> new Duellist(extra)).latency(uniform(ms(22), ms(28)))
+        .withoutFields().until(ms(LIMIT)).seeds(1, 50)
+        .timeUntil(ms(0), nodes -> !chosenValues(nodes).isEmpty());
+}
 double[] lockstep = duel(0);
 knob("extra wait (ms)", 1, 80, extra ->
     Chart.cdf("How long two duelling proposers take to get a value chosen")
@@ -791,39 +674,17 @@ grade("42-paxos", MyPaxos.class)
 // messages can arrive, including those in which some never do. Here it searches all runs of three acceptors and three proposers for a state
 // with two chosen values. Each proposer tries one ballot, no server restarts, and no message arrives twice.
 
-// %% jupyter={"source_hidden": true}
-// Helper: search(proposers, …) runs the model checker
-Exploration<Node<?>> search(int proposers, Supplier<Proposer> proposer) {
-    return explore(3, Acceptor::new).with(proposers, proposer).names(letters(3, proposers))
-            .symmetric(Acceptor.class)                     // it does not matter which acceptor is which
-            .ignoring((node, message) -> message instanceof Agent.Accepted       // these messages cannot affect what is chosen
-                    || message instanceof Agent.Promise && node instanceof Proposer p && p.proposed)
-            .budget(100_000).always("at most one value is chosen", s -> chosenValues(s.nodes()).size() <= 1);
-}
-
-// %% jupyter={"source_hidden": true}
-// Helper: byBallot(search) draws a counterexample with one row per ballot, or else the verdict
-Shown byBallot(Exploration<Node<?>> search) {
-    if (search.hasError() || !search.hasViolation()) return search.verdict();
-    var trace = search.trace("at most one value is chosen");
-    Function<Event, String> vote = e -> e.payload().contains("null") ? "no vote"
-            : e.payload().replaceAll(".*?(\\d+)\\D*?(tea|coffee|juice|milk).*", "$1: $2");
-    Grid grid = Grid.of("More than one value is chosen", "a shortest run that goes wrong, ballot by ballot")
-            .heads("proposer", List.of("promises, in order of arrival", "proposes", "accepted by"));
-    for (NodeId p : trace.nodes().subList(3, trace.nodes().size())) {
-        var heard = trace.ofKind(Kind.DELIVER).stream().filter(e -> e.type().equals("Promise") && e.to().equals(p))
-                .map(e -> e.from().name() + " (" + vote.apply(e) + ")").toList();
-        var proposal = trace.ofKind(Kind.SEND).stream().filter(e -> e.type().equals("Accept") && e.from().equals(p)).map(vote).findFirst();
-        var yes = trace.ofKind(Kind.SEND).stream().filter(e -> e.type().equals("Accepted") && e.to().equals(p))
-                .map(e -> e.from().name()).toList();
-        String result = yes.isEmpty() ? "no acceptor" : String.join(" and ", yes) + (yes.size() > 1 ? ": chosen" : "");
-        var cells = Stream.of(String.join(", then ", heard), proposal.orElse("nothing"), result);
-        grid = grid.row(p.name(), cells.map(Grid.Cell::wide).toList());
-    }
-    return grid;
-}
-
 // %%
+Exploration<Node<?>> search(int proposers, Supplier<Proposer> proposer) {
+    return explore(3, Acceptor::new).with(proposers, proposer)
+        .names(letters(3, proposers)).budget(100_000)
+        .symmetric(Acceptor.class)         // it does not matter which acceptor is which
+        .ignoring((node, message) ->       // these cannot affect what is chosen
+            message instanceof Agent.Accepted || message instanceof Agent.Promise
+                && node instanceof Proposer p && p.proposed)
+        .always("at most one value is chosen",
+            s -> chosenValues(s.nodes()).size() <= 1);
+}
 var intact = search(3, () -> new Proposer(0));
 byBallot(intact)
 
@@ -950,7 +811,7 @@ byBallot(largeEnough)
     UnaryOperator<Whiteboard> lateTea = rules -> rules.prepare("P", "A B").prepare("Q", "A B").accept("Q", "B C").accept("P", "C")
             .prepare("R", "A C").accept("R", "A C");
     class AcceptsWithoutPromising extends Highest {
-        boolean accepts(Voter acceptor, int ballot) { return ballot >= acceptor.promised; }
+        public boolean accepts(Voter acceptor, int ballot) { return ballot >= acceptor.promised; }
     }
     assert lateTea.apply(new AcceptsWithoutPromising()).chosen.equals(Set.of("coffee", "tea")) : "without the promise in step 4";
     assert lateTea.apply(new Highest()).chosen.equals(Set.of("coffee")) : "with the promise in step 4";
