@@ -18,22 +18,7 @@ lesson("45b-raft-as-a-service", "0.1")
 
 // %% jupyter={"source_hidden": true}
 // The opening picture: plain Raft, and one lost response
-class Plain extends Raft {
-    Object x;
-    @Override protected void start() { if (id().index() == 0) receive(id(), new Election()); }
-    @Override protected void receive(NodeId from, Msg msg) {
-        super.receive(from, msg);
-        x = lastApplied() == 0 ? "empty" : "x = " + stateMachine().get("x");
-    }
-}
-var once = cluster(3, Plain::new).latency(constant(ms(10))).client("Ann", c -> {
-    c.pause(ms(60));
-    c.retry(2, c.node(0), new Raft.Append("x", "a"), ms(100));
-}).run(ms(300));
-var twice = once.losing(once.events().stream().filter(e -> e.type().equals("Ok")).findFirst().orElseThrow().seq());
-twice.timeline().rows("Ann", "n0", "n1", "n2").states("{x}").between(ms(40), ms(300)).message("Append", "append a").message("Ok", "done")
-        .tone("good", "x = a").tone("harm", "x = aa").title("Ann wants one “a”, and all three servers agree on two")
-        .subtitle("n0 is the leader; Raft’s own messages are not drawn")
+appendedTwice()
 
 // %% [markdown]
 // Each bar is a server's copy of `x`. Only the response was lost, so the retry becomes a second entry in the log, and Raft faithfully
@@ -143,19 +128,6 @@ class Caller {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: three(store), values(run), lastSent(run, type), loseResponse(run), retryStory(run)
-Cluster<Store> three(Supplier<Store> store) { return cluster(3, store); }
-List<String> values(Run<?> run) { return run.nodes().stream().filter(n -> n instanceof Store).map(n -> ((Store) n).x).toList(); }
-Optional<Event> lastSent(Run<?> run, String type) {
-    return run.trace().ofKind(Kind.SEND).reversed().stream().filter(e -> e.type().equals(type)).findFirst();
-}
-Run<?> loseResponse(Run<?> run) { return lastSent(run, "Response").isEmpty() ? run : run.losing(lastSent(run, "Response").get().seq()); }
-RunStory retryStory(Run<?> run) {
-    return run.story().marks("commitIndex").show("Request", "Response").quotes(q -> "").withoutNumbers()
-            .between(ms(395), ms(600)).title("x on each server at the end: " + values(run));
-}
-
 // %% [markdown]
 // ### Why each request takes effect exactly once
 //
@@ -171,14 +143,17 @@ RunStory retryStory(Run<?> run) {
 // Ann appends her "a" again, this time to three `Store` servers. Our helper `loseResponse` repeats a run with its response lost.
 
 // %%
+List<String> values(Run<?> run) {                      // each server's x
+    return run.nodesOf(Store.class).stream().map(store -> store.x).toList();
+}
 Run<?> oneAppend(Supplier<Store> store) {
-    return three(store).seed(1).latency(constant(ms(3))).client("Ann", c -> {
+    return cluster(3, store).seed(1).latency(constant(ms(3))).client("Ann", c -> {
         c.pause(ms(400));                              // time to elect a leader
         new Caller(c).append("a");
     }).run(seconds(2));
 }
 var retried = loseResponse(oneAppend(Store::new));
-retryStory(retried)
+retryStory(retried, values(retried))
 
 // %% [markdown]
 // Ann times out, tries the other servers, and reaches the leader again. The servers' logs, in which the number is an entry's
@@ -272,21 +247,9 @@ calm.touch().between(start, start.plus(ms(25))).fields("x")
 //
 // In this run, n0 is down while Ann and Bob write those eleven entries. Long after n0 is back, a duplicate of Ann's request arrives.
 
-// %% jupyter={"source_hidden": true}
-// Helper: snapshotDiagram(run)
-ClusterView snapshotDiagram(Run<?> run) {
-    var view = run.view().colour("role").log("log", "{command.request.text}", "commitIndex").rows("x").row("sessions", "sessions.keys")
-            .routine("AppendEntries entries=[]").label("AppendEntries entries=[]", "heartbeat").label("Appended", "stored")
-            .row("snapshot up to", "snapshotIndex").subtitle("x at the end of the run: " + values(run));
-    if (run.sent("InstallSnapshot") == 0) return view.title("No server needs the leader’s snapshot");
-    return view.request("InstallSnapshot", -1).until("Appended").title("The leader sends its snapshot in place of discarded entries")
-            .note("InstallSnapshot", "The leader has discarded entries 1 to {lastIncludedIndex}, so it sends the state that they led to.")
-            .note("Appended", "The follower confirms what it has. After a snapshot, the remaining entries follow as usual.").diagram();
-}
-
 // %%
 Run<?> catchUp() {
-    return three(Store::new).seed(1).crash(0, ms(390), ms(1600))
+    return cluster(3, Store::new).seed(1).crash(0, ms(390), ms(1600))
         .client("Ann", c -> {
             c.pause(ms(400)); new Caller(c).append("a");
             c.pause(seconds(2)); new Caller(c).append("a");   // request 1 again
@@ -296,7 +259,7 @@ Run<?> catchUp() {
             for (int i = 0; i < 10; i++) bob.append("b");
         }).run(seconds(3));
 }
-snapshotDiagram(catchUp())
+snapshotDiagram(catchUp(), values(catchUp()))
 
 // %% [markdown]
 // The cards show the moment after the transfer: n1 and n2 keep only entries 9 to 11, which n0 will get next. n0 has never seen Ann's entry,
@@ -315,7 +278,7 @@ ruleSwitch(2, () -> catchUp())
 
 // %% tags=["check"]
 {
-    assert twice.nodes().stream().filter(n -> n instanceof Plain p && p.x.equals("x = aa")).count() == 3 : "the opening";
+    assert plainRetry().nodesOf(Plain.class).stream().filter(p -> p.x().equals("x = aa")).count() == 3 : "the opening";
     assert values(retried).equals(List.of("a", "a", "a")) && retried.sent("Response") == 2 : values(retried);
     assert retried.events().stream().filter(e -> String.valueOf(e.payload()).contains("committed 2:")).count() == 3 : "logged twice";
     assert values(loseResponse(calm)).equals(List.of("aa", "aa", "aa")) && values(calm).equals(List.of("a", "a", "a")) : values(calm);
@@ -363,32 +326,6 @@ assert values(catchUp()).equals(List.of("abbbbbbbbbba", "abbbbbbbbbb", "abbbbbbb
 // entry is committed, the leader knows that a quorum has already switched. If the entry is overwritten, the server falls back to the one
 // before. The leader commits the joint configuration and then the new one, serving clients throughout. This is called **joint consensus**.
 // Below, our helper `first(k)` lists the first k servers, and `Member(k)` is a Raft server that starts with them as its configuration.
-
-// %% jupyter={"source_hidden": true}
-// Helpers: first(n) servers; Member, a Raft server whose card says where it belongs; jointDiagram(run)
-class Member extends Raft {
-    final String belongsTo;
-    Member(int founders) {
-        super(Options.PAPER.withServers(founders));
-        belongsTo = id().index() < founders ? "old and new" : "new only";
-    }
-}
-List<NodeId> first(int n) { return IntStream.range(0, n).mapToObj(NodeId::of).toList(); }
-
-ClusterView jointDiagram(Run<?> run) {
-    String newEntry = "AppendEntries =[])";                        // it carries a configuration whose list `next` is empty
-    return run.view().colour("role").log("log", "{command.next?joint} | {command.servers?new} | write", "commitIndex")
-            .row("member of", "belongsTo")
-            .routine("AppendEntries entries=[]").label("AppendEntries entries=[]", "heartbeat")
-            .label(newEntry, "new").label("AppendEntries Configuration", "joint").label("AppendEntriesReply", "ok")
-            .note(newEntry, "The joint entry is committed, so the leader appends and sends the new configuration.")
-            .note("AppendEntries", "Asked to add servers, the leader appends the joint configuration and sends it to all.")
-            .note("AppendEntriesReply matchIndex=2", "Committing it takes a majority of the old servers and a majority of the new.")
-            .note("AppendEntriesReply", "Committing this one takes only a majority of the new servers.")
-            .note("Ok", "The change is complete.")
-            .request("AppendEntries Configuration").until("Ok").title("Joint consensus: old, then joint, then new")
-            .subtitle("the log begins with an ordinary write, made under the old configuration").diagram();
-}
 
 // %%
 int founders = 3, added = 2;
@@ -471,50 +408,7 @@ jointDiagram(growing)
 // decides. We run each on three servers, count what passes between the servers for one decision, and then crash one.
 
 // %% jupyter={"source_hidden": true}
-// Helpers: the three clusters, with a constant delay of 10 ms
-<N extends Node<?>> Cluster<N> even(Cluster<N> cluster) { return cluster.latency(constant(ms(10))).seed(1).until(seconds(5)); }
-Cluster<?> paxos(int tries) {
-    return even(cluster(3, () -> new Paxos(3)).client("client", c -> {
-        for (int i = 0; i < tries; i++) {
-            try { c.call(c.node(i), new Register.Put(1, 'A'), ms(300)); return; } catch (Client.TimedOut silence) { }
-        }
-    }));
-}
-Cluster<Node<?>> raft() {                     // the first write finds the leader; heartbeats are rare, so that none is counted
-    var options = Options.PAPER.withElectionTimeout(ms(300), ms(600)).withHeartbeat(ms(150));
-    return even(cluster(3, () -> new Raft(options)).client("client", c -> {
-        var store = new RaftClient(c, 3);
-        c.pause(ms(1_000)); store.put("x", 1);
-        c.pause(ms(50)); store.put("x", 2);
-    }));
-}
-Cluster<TwoPhase> twoPhase() { return even(cluster(3, TwoPhase::new)); }
-
-// %% jupyter={"source_hidden": true}
-// Helpers: what is measured
-Operation lastCall(Run<?> run) { return run.history(Raft.NotLeader.class).operations().getLast(); }
-String outcome(Run<?> run) {
-    if (!(run.node(1) instanceof TwoPhase participant)) return lastCall(run).isOk() ? "succeeds" : "blocks";
-    return participant.finished() == null ? "blocks" : participant.finished() ? "succeeds" : "aborts";
-}
-List<Grid.Cell> measured(Run<?> run, Run<?> oneDown, Run<?> chiefDown) {
-    var sent = run.trace().ofKind(Kind.SEND);
-    boolean hasClient = !(run.node(1) instanceof TwoPhase);
-    long from = hasClient ? lastCall(run).calledAt() + 10_000_000 : sent.getFirst().time();           // the server in charge begins
-    long to = hasClient ? lastCall(run).returnedAt() - 10_000_000 : lastSent(run, "Decision").get().time();        // it has decided
-    long messages = sent.stream().filter(e -> e.time() >= from && e.time() <= to && !e.to().name().equals("client")).count();
-    return Stream.of("" + (to - from) / 20_000_000, "" + messages, outcome(oneDown), outcome(chiefDown)).map(Grid.Cell::of).toList();
-}
-Grid threeProtocols() {
-    return Grid.of("One decision on three servers", "the client’s request and response are not counted")
-            .heads("protocol", List.of("round trips to decide", "messages", "another server is down", "the server in charge crashes"))
-            .row("Paxos", measured(paxos(3).run(), paxos(3).crash(2, ms(0)).run(), paxos(3).crash(0, ms(25)).run()))
-            .row("Raft", measured(raft().run(), raft().crash(2, ms(0)).run(),
-                    raft().crash(s -> s instanceof Raft r && r.role() == Role.LEADER, ms(1_125)).run()))
-            .row("two-phase commit", measured(twoPhase().run(), twoPhase().crash(2, ms(0)).run(), twoPhase().crash(0, ms(25)).run()));
-}
-
-// %%
+// Table: one decision in each of the three protocols
 threeProtocols()
 
 // %% tags=["check"]
@@ -552,14 +446,18 @@ threeProtocols()
 //
 // Let's test these overlaps and those of section 3, by splitting the servers into two groups in every possible way:
 
-// %% jupyter={"source_hidden": true}
-// Helper: overlap(a, b) splits the servers in every way, and looks for a quorum of a and a quorum of b
+// %%
 String overlap(Configuration a, Configuration b) {
     var all = Stream.concat(a.all().stream(), b.all().stream()).distinct().toList();
-    for (int bits = 0; bits < 1 << all.size(); bits++) {
+    for (int bits = 0; bits < 1 << all.size(); bits++) {   // one bit per server
         List<NodeId> left = new ArrayList<>(), right = new ArrayList<>();
-        for (int i = 0; i < all.size(); i++) ((bits >> i & 1) == 1 ? left : right).add(all.get(i));
-        if (a.isQuorum(left) && b.isQuorum(right)) return "disjoint quorums " + left + " and " + right;
+        for (int i = 0; i < all.size(); i++) {
+            if ((bits >> i & 1) == 1) left.add(all.get(i));
+            else right.add(all.get(i));
+        }
+        if (a.isQuorum(left) && b.isQuorum(right)) {
+            return "disjoint quorums " + left + " and " + right;
+        }
     }
     return "all quorums overlap";
 }
@@ -593,47 +491,14 @@ predict(oneAtATime, "", "no: the old and the new majorities always overlap",
 // set. In each step a server times out or a request arrives, with or without a partition, and then the messages are delivered in order. To
 // keep the search small, we set the stage. There are four servers; n0 leads term 1, and all know that entry 1 is committed. Only n0 and n1
 // stand for election, and there are no periodic heartbeats. While it leads, n0 may be asked to remove n3, and n1 to remove n2; a new leader
-// may also be sent a write.
+// may also be sent a write. `Staged` is the library's Raft on this stage.
 
-// %% jupyter={"source_hidden": true}
-// Helper: Staged, the library's Raft with single-server changes, on the stage described above
-class Staged extends Raft {
-    Staged() { super(Options.PAPER.withSingleServerChanges(true)); }
-    @Override protected void start() {
-        super.start();
-        NodeId n0 = group().getFirst();
-        var write = new Put("x", 0);
-        if (!id().equals(n0)) { super.receive(n0, new AppendEntries(1, 0, 0, List.of(new Entry(1, write)), 1)); return; }
-        super.receive(n0, new Election());
-        for (NodeId voter : group()) super.receive(voter, new RequestVoteReply(1, true));
-        super.receive(members().getLast(), write);
-        for (NodeId follower : group()) super.receive(follower, new AppendEntriesReply(1, true, 1, null));
-    }
-    @Override protected void receive(NodeId from, Msg msg) {
-        if (msg instanceof Heartbeat || msg instanceof Election && id().index() > 1) return;
-        if (msg instanceof Put && (role() != Role.LEADER || log().lastTerm() == term())) return;
-        if (msg instanceof ChangeServers c && (role() != Role.LEADER || c.servers().contains(NodeId.of(3 - id().index())))) return;
-        super.receive(from, msg);
-    }
-}
-
-// %% jupyter={"source_hidden": true}
-// Helpers: the search changes(server), and counterexample(search)
-Raft.ChangeServers remove(int gone) { return new Raft.ChangeServers(first(4).stream().filter(n -> n.index() != gone).toList()); }
-boolean rivals(Staged n0, Staged n1) {
-    return n0.configuration().servers().equals(remove(3).servers()) && n1.configuration().servers().equals(remove(2).servers())
-            && n1.commitIndex() == n1.log().lastIndex();
-}
+// %%
 Exploration<Staged> changes(Supplier<Staged> server) {
-    return explore(4, server).settling().cuts(3).timeouts(2).commands(3, remove(3), remove(2), new Raft.Put("x", 1))
+    return explore(4, server).settling().cuts(3).timeouts(2)
+            .commands(3, remove(3), remove(2), new Raft.Put("x", 1))
             .always("safe", s -> Safety.violation(s.nodes()).isEmpty())
             .sometimes("both changes", s -> rivals(s.nodes().get(0), s.nodes().get(1)));
-}
-Object counterexample(Exploration<Staged> search) {
-    if (!search.hasViolation() || search.finding("safe").trace() == null) return search.verdict();
-    return search.spaceTime("safe").story().withoutNumbers().marks("commitIndex").quotes(q -> "").relabel("unsafe")
-            .entries(e -> e.replaceAll("Configuration\\(\\[(.*)], \\[]\\)", "servers $1")).title("A committed entry is not safe")
-            .subtitle("a shortest counterexample, within three requests, three partitions and two timeouts");
 }
 
 // %%
@@ -674,14 +539,6 @@ counterexample(published)
 // So only one of the rival configurations ever decides anything. Let's repeat the search with the fix. Finding nothing means little unless
 // it reaches the dangerous situation, so we also ask whether both changes happen, with n1's committed while n0 still uses its own.
 
-// %% jupyter={"source_hidden": true}
-// Helper: summary(search)
-String summary(Exploration<Staged> search) {
-    String safety = search.hasViolation() ? "UNSAFE"
-            : search.holds("safe") ? "safe in all %,d states".formatted(search.states()) : "unknown";
-    return safety + (search.holds("both changes") ? "; both changes happen" : "; both changes were not seen");
-}
-
 // %%
 class Fixed extends Staged {
     @Override protected boolean mayChangeServers(
@@ -701,7 +558,7 @@ summary(fixed)
     assert published.finding("safe").steps() == 5 : published;
     var asked = published.trace("safe").ofKind(Kind.SEND).stream().filter(e -> e.type().equals("ChangeServers")).map(e -> e.to().name());
     assert asked.toList().equals(List.of("n0", "n1")) : "who is asked";
-    assert ((Shown) counterexample(published)).text().contains("n0: leader, term 3, from step 4") : "n0 wins in step 4";
+    assert counterexample(published).text().contains("n0: leader, term 3, from step 4") : "n0 wins in step 4";
     assert fixed.holds("safe") && fixed.holds("both changes") && fixed.isExhaustive() : fixed;
 }
 
