@@ -46,23 +46,8 @@ class Account extends Node<Object> {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: twoReplicas(account) and withSequencer(…) build clusters; balances(run); accountChart(run) draws a run
-Cluster<Account> twoReplicas(Supplier<Account> account) { return cluster(2, account).names("A", "B"); }
-Cluster<Node<?>> withSequencer(Supplier<Account> account, Supplier<Node<Object>> sequencer, Duration firstToBLateBy) {
-    return cluster(2, account).with(1, sequencer).names("A", "B", "sequencer").latency(constant(ms(10)))
-            .fault(new Fault.Lag(ms(0), ms(14), List.of(2), List.of(1), firstToBLateBy));
-}
-List<Double> balances(Run<?> run) {
-    return run.nodes().stream().filter(node -> node instanceof Account).map(node -> ((Account) node).crowns).toList();
-}
-distsys.see.SpaceTime accountChart(Run<?> run) {
-    return run.spaceTime().withoutFields().toScale().title("A ends with %s crowns, and B with %s".formatted(balances(run).toArray()))
-            .saying(text -> text.replaceAll("Numbered\\(slot=(\\d+), change=(.*)\\)", "slot $1: $2").replace("\"", ""));
-}
-
 // %%
-var naive = twoReplicas(Account::new).latency(constant(ms(10))).run();
+var naive = cluster(2, Account::new).names("A", "B").latency(constant(ms(10))).run();
 accountChart(naive)
 
 // %% [markdown]
@@ -78,7 +63,7 @@ predict(question, "", "yes", "no", "only if a message is late")
 class Payments extends Account {
     @Override void apply(String change) { crowns += change.contains("10") ? 10 : 5; }
 }
-var paid = balances(twoReplicas(Payments::new).run());
+var paid = balances(cluster(2, Payments::new).run());
 reveal(question, paid.getFirst().equals(paid.getLast()) ? "no" : "yes")
 
 // %% [markdown]
@@ -355,19 +340,12 @@ class Successor extends Node<Object> {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: threeLeaders(merges) runs the three epochs; histories(run) draws each server's history
-Run<Successor> threeLeaders(boolean merges) { return cluster(3, () -> new Successor(merges)).latency(constant(ms(5))).run(ms(60)); }
-Shown histories(Run<Successor> run) {
-    return run.timeline().states("{history}").rows("n0", "n2", "n1").between(ms(0), ms(60))
-            .message("NewEpoch", "asks").message("AckEpoch", "reports").message("NewLeader", "epoch {epoch}")
-            .tone("wait", "x = 1").tone("harm", "y = 7, x = 2").subtitle("each bar is a server's history")
-            .title("The last leader's history is " + String.join(", ", run.node(2).history));
-}
-
 // %%
-var slotBySlot = threeLeaders(true);                   // merges
-histories(slotBySlot)
+Run<Successor> threeLeaders(boolean merges) {
+    return cluster(3, () -> new Successor(merges)).latency(constant(ms(5))).run(ms(60));
+}
+var slotBySlot = threeLeaders(true);
+histories(slotBySlot, slotBySlot.node(2).history)
 
 // %% [markdown]
 // Follow n2, in the middle. It has `y = 7` in slot 1, and takes `x = 2` for slot 2 from n0's report. The red history is now on a quorum, so
@@ -375,7 +353,7 @@ histories(slotBySlot)
 
 // %%
 var keptWhole = threeLeaders(false);
-histories(keptWhole)
+histories(keptWhole, keptWhole.node(2).history)
 
 // %% [markdown]
 // n2 keeps the history of epoch 2 whole, so `x = 2` is dropped together with `x = 1`. That is safe, because neither was committed. Under
@@ -558,30 +536,6 @@ class Zab extends ZabState {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: threeServers(server), cards(view), inTotalOrder(…), inPrimaryOrder(…), and SkipsOldLeaders, which keeps a picture tidy
-distsys.ClusterView cards(distsys.ClusterView view) {
-    return view.colour("role").badge("epoch {acceptedEpoch}").log("history", "{change}", "{delivered.size}")
-            .row("last zxid", "history.last.zxid").row("delivered", "delivered").timers()
-            .label("NewEpoch", "NewEpoch {epoch}").label("Propose", "Propose {txn.zxid}: {txn.change}")
-            .label("AckEpoch", "AckEpoch up to {history.last.zxid} | AckEpoch, empty")
-            .label("NewLeader", "NewLeader up to {history.last.zxid} | NewLeader, empty")
-            .label("Ack", "Ack slot {length}").label("Commit", "Commit slot {length}");
-}
-class SkipsOldLeaders extends Zab {
-    @Override void toFollowers(Message msg) { for (NodeId peer : peers()) if (peer.index() > id().index()) send(peer, msg); }
-}
-Cluster<Zab> threeServers(Supplier<Zab> server) { return cluster(3, server); }
-/** Of any two servers' deliveries, one list is a prefix of the other. */
-boolean inTotalOrder(List<? extends ZabState> servers) {
-    return servers.stream().allMatch(a -> servers.stream().allMatch(b -> a.delivered.size() > b.delivered.size()
-            || a.delivered.equals(b.delivered.subList(0, a.delivered.size()))));
-}
-/** Every server has delivered a prefix of epoch 1's changes, and after that at most the change of epoch 2. */
-boolean inPrimaryOrder(List<? extends ZabState> servers) {
-    return servers.stream().allMatch(s -> String.join("", s.delivered).matches("(x = 1(x = 2)?)?(y = 7)?"));
-}
-
 // %% [markdown]
 // Here is the broadcast phase of epoch 1. The strip on each card is that server's history.
 
@@ -598,7 +552,14 @@ cards(zab.run(ms(100)).view()).request("Propose").title("Zab's broadcast phase")
 // with an empty history. We leave out its messages to n0.
 
 // %%
-var failover = threeServers(SkipsOldLeaders::new).fifo().latency(constant(ms(5)))
+class SkipsOldLeaders extends Zab {
+    @Override void toFollowers(Message msg) {
+        for (NodeId peer : peers()) if (peer.index() > id().index()) send(peer, msg);
+    }
+}
+
+// %%
+var failover = cluster(3, SkipsOldLeaders::new).fifo().latency(constant(ms(5)))
     .partition(ms(28), ms(90), 1).crash(0, ms(32)).run(ms(200));
 cards(failover.view()).tiers("n1", "n0 n2").request("NewEpoch", 2)
     .title("A change of leader")
@@ -620,16 +581,8 @@ cards(failover.view()).tiers("n1", "n0 n2").request("NewEpoch", 2)
 // Do three servers that run one consensus per slot ever deliver their nine messages in different orders? The cell uses the library's
 // solution, `ByPlaces`, and one extra node that provides consensus. Put in `MyOrderer` to test yours.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: withConsensus(servers), deliveries(run), disagrees(run)
-Cluster<Node<?>> withConsensus(Cluster<? extends Orderer> servers) { return servers.with(1, Agreement::new); }
-List<List<String>> deliveries(Run<Node<?>> run) {
-    return run.nodes().stream().filter(node -> node instanceof Orderer).map(node -> ((Orderer) node).delivered()).toList();
-}
-boolean disagrees(Run<Node<?>> run) { return run.failed() || deliveries(run).stream().distinct().count() > 1; }
-
 // %%
-var byConsensus = withConsensus(cluster(3, ByPlaces::new))
+var byConsensus = cluster(3, ByPlaces::new).with(1, Agreement::new)
         .latency(uniform(ms(1), ms(40))).seeds(1, 50);
 byConsensus.count("different orders, or an error", run -> disagrees(run))
 
@@ -639,9 +592,8 @@ byConsensus.count("different orders, or an error", run -> disagrees(run))
 // The leader proposes `x = 1` to each follower, and `x = 2` a little later; we hide their replies. Click a message, or choose it from the
 // list below the picture, and delay it.
 
-// %% jupyter={"source_hidden": true}
-// Helper: Paced, a Zab leader that waits 4 ms before its second proposal
-class Paced extends Zab {
+// %%
+class Paced extends Zab {                  // waits 4 ms before its second proposal
     record Later(String change) {}
     @Override void propose(String change) {
         if (counter == 0) super.propose(change);
@@ -654,6 +606,11 @@ class Paced extends Zab {
 }
 
 // %%
+// Each server has delivered a prefix of epoch 1's changes, then at most epoch 2's.
+boolean inPrimaryOrder(List<? extends ZabState> servers) {
+    return servers.stream().map(s -> String.join("", s.delivered))
+        .allMatch(changes -> changes.matches("(x = 1(x = 2)?)?(y = 7)?"));
+}
 var unordered = cluster(3, Paced::new).latency(constant(ms(5))).run(ms(100));
 unordered.touch().hide("Ack", "Later").fields("delivered").between(ms(28), ms(70))
     .label("Propose", "{txn.change}").label("Commit", "commit slot {length}")
@@ -687,6 +644,14 @@ class SlotBySlot extends WholeHistory {
         merged.addAll(other.history().stream().skip(merged.size()).toList());
         return new AckEpoch(later.epoch(), later.current(), List.copyOf(merged));
     }
+}
+
+// %%
+// Of any two servers' deliveries, one list is a prefix of the other.
+boolean inTotalOrder(List<? extends ZabState> servers) {
+    var lists = servers.stream().map(s -> s.delivered).toList();
+    return lists.stream().allMatch(a -> lists.stream()
+        .allMatch(b -> a.size() > b.size() || a.equals(b.subList(0, a.size()))));
 }
 Exploration<Zab> search(Supplier<Zab> server) {
     return explore(3, server).budget(100_000)            // states, at most
@@ -783,7 +748,7 @@ class OnArrival extends Orderer {
 }
 {
     assert search(KeepsItsOwn::new).fifo().hasViolation() : "rule 2";
-    assert withConsensus(cluster(3, OnArrival::new)).latency(uniform(ms(1), ms(40))).seeds(1, 5)
+    assert cluster(3, OnArrival::new).with(1, Agreement::new).latency(uniform(ms(1), ms(40))).seeds(1, 5)
             .map(run -> disagrees(run)).contains(true) : "delivery on arrival";
 }
 
