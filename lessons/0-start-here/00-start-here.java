@@ -16,9 +16,7 @@ lesson("00-start-here", "0.1")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: two clients take turns
-cluster(1, Store::new).with(2, () -> new Adder(1)).names("store", "Ann", "Bob").latency(constant(ms(1)))
-        .fault(new distsys.run.Fault.Join(ms(4), 2)).run().spaceTime().rows("Ann", "store", "Bob").withArguments().withoutFields().simple()
-        .title("Ann adds one, then Bob adds one: the store ends at 2").subtitle("each reads the number, and writes it back one higher")
+takingTurns()
 
 // %% [markdown]
 // Each line in this **space-time diagram** is a machine, and each arrow is a message. Time runs to the right (downwards on a phone). As
@@ -69,61 +67,12 @@ predict("Two clients add one, ten times each. The smallest possible number?",
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the worst possible run, in which each client takes one nap between reading and writing
-class Sleepy extends Node<Reply> implements ClientNode {
-    int left, seen;
-    final int napAt;                        // naps when this many additions are left
-    final Duration nap;
-
-    Sleepy(int additions, int napAt, Duration nap) {
-        left = additions;
-        this.napAt = napAt;
-        this.nap = nap;
-    }
-
-    @Override protected void start() { send(members().getFirst(), new Read()); }
-
-    @Override protected void receive(NodeId from, Reply reply) {
-        switch (reply) {
-            case Value(int value) -> {
-                seen = value;
-                if (left == napAt) after(nap, new Alarm()); else write();
-            }
-            case Alarm() -> write();        // the nap is over
-            case Written() -> { left--; if (left > 0) send(from, new Read()); }
-            case CasDone _ -> {}
-        }
-    }
-
-    void write() { send(members().getFirst(), new Write(seen + 1)); }
-}
-Run<Node<?>> napping(Duration annsNap, Duration bobsNap) {
-    return cluster(1, Store::new).with(1, () -> new Sleepy(10, 10, annsNap)).with(1, () -> new Sleepy(10, 1, bobsNap))
-            .names("store", "Ann", "Bob").latency(constant(ms(1))).run();
-}
-double written(Event write) { return write.message().number("value"); }
-Chart writesIn(Run<Node<?>> run) {
-    var writes = run.trace().ofKind(Kind.DELIVER).stream().filter(e -> e.type().equals("Write")).toList();
-    var chart = Chart.of("Twenty additions, and the store ends at " + Store.in(run.nodes()).value())
-            .subtitle("each mark is one write").x("time (ms)").y("number in the store").yFrom(0);
-    for (String name : List.of("Ann", "Bob")) {
-        var own = writes.stream().filter(e -> e.from().name().equals(name)).toList();
-        chart = chart.points(name + " writes", own.stream().mapToDouble(e -> e.time() / 1e6).toArray(),
-                own.stream().mapToDouble(e -> written(e)).toArray());
-    }
-    for (int i = 1; i < writes.size(); i++) {
-        Event write = writes.get(i);
-        double number = written(write);
-        if (number >= written(writes.get(i - 1)) || write.from().equals(writes.get(i - 1).from())) continue;
-        chart = chart.label(write.time() / 1e6, number, "%s wakes up, and writes %.0f + 1".formatted(write.from().name(), number - 1));
-    }
-    return chart;
-}
-var worst = napping(ms(33), ms(40));
-writesIn(worst)
+writesIn(worstRun())
 
 // %% jupyter={"source_hidden": true}
 // The answer: where that run ends
-reveal("Two clients add one, ten times each. The smallest possible number?", "" + Store.in(worst.nodes()).value())
+reveal("Two clients add one, ten times each. The smallest possible number?",
+        "" + Store.in(worstRun().nodes()).value())
 
 // %% [markdown]
 // Twenty additions should give 20, and it seems that at least one client's ten must survive. But a client can stall between reading and
@@ -209,8 +158,7 @@ race.view().title("The store starts at 0 and ends at " + result)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: one addition
-cluster(1, Store::new).with(1, () -> new Adder(1)).names("store", "Ann").latency(constant(ms(1))).run()
-        .spaceTime().withoutFields().simple().title("Count the arrows")
+oneAddition()
 
 // %% [markdown]
 // Each exercise is a class with a gap in it. Press **Open the exercise**, put your code in place of the line that throws an exception, and
@@ -273,14 +221,7 @@ var yours = cluster(1, CounterStore::new).with(2, YourClient::new)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: where a thousand runs end
-var pairs = cluster(1, Store::new).with(2, Adder::new)
-        .latency(exponential(ms(1), ms(10))).seeds(1, 1_000)
-        .measure("number", run -> Store.in(run.nodes()).value());
-int lowest = (int) Arrays.stream(pairs.values("number")).min().orElse(0);
-int highest = (int) Arrays.stream(pairs.values("number")).max().orElse(0);
-Chart.tally("No random run ends below " + lowest, pairs.values("number"), 0, Math.max(20, highest))
-        .subtitle("1,000 runs of two clients, with ten additions each")
-        .x("final number").y("runs")
+whereRunsEnd()
 
 // %% [markdown]
 // None comes close. Ann's steps and Bob's can be mixed in 138 billion different orders, or **interleavings**, and only eight of them end at
@@ -392,36 +333,6 @@ grade("00-lossless", Careful.class)
 // In section 3, a lost message left a client waiting forever. The way out is a **timeout**: set a timer when you send the request, and stop
 // waiting when it goes off.
 
-// %% jupyter={"source_hidden": true}
-// Helper: an office, which is node 0, and callers who give up after 40 ms
-class Caller extends Node<Caller.Msg> {
-    sealed interface Msg {}
-    record Dial() implements Msg {}           // a timer: time to ask
-    record Ask() implements Msg {}
-    record Answer() implements Msg {}
-    record GiveUp() implements Msg {}         // a timer: waited long enough
-
-    String status = "idle";
-    int answered = 0;
-
-    @Override protected void start() {        // the callers dial at 10, 40 and 70 ms
-        if (id().index() > 0) after(ms(30 * id().index() - 20), new Dial());
-    }
-
-    @Override protected void receive(NodeId from, Msg msg) {
-        switch (msg) {
-            case Dial() -> {
-                send(members().getFirst(), new Ask());
-                after(ms(40), new GiveUp());
-                status = "waiting";
-            }
-            case Ask() -> { answered++; send(from, new Answer()); }
-            case Answer() -> { cancel(new GiveUp()); status = "served"; }
-            case GiveUp() -> { status = "timed out"; log("no answer"); }
-        }
-    }
-}
-
 // %% [markdown]
 // Our next server is an office that answers calls. Let's unplug its network cable **from 55 ms to 65 ms**. A fault like this, which
 // separates some nodes from the others, is a **partition**. A message is lost if the cable is out when it is sent, or when it is due to
@@ -441,9 +352,7 @@ cut.spaceTime().icon("Ann Bob Cem", "person").title("Three calls and a partition
 
 // %% jupyter={"source_hidden": true}
 // The answer: which caller timed out
-var timedOut = cut.spans("status").stream().filter(span -> span.is("timed out"));
-reveal("Which caller times out?",
-        timedOut.map(span -> span.node().name()).findFirst().orElse("nobody"))
+reveal("Which caller times out?", whoTimesOut(cut))
 
 // %% [markdown]
 // Bob's request arrives at 50 ms, just before the partition, and the office answers it. But the answer is due at 60 ms, so it is lost. Bob
@@ -455,14 +364,7 @@ reveal("Which caller times out?",
 
 // %% jupyter={"source_hidden": true}
 // Drawing: Bob calls a store that crashes
-var crashed = cluster(1, CounterStore::new).names("store").client("Bob", bob -> {
-    try {
-        bob.call(bob.node(0), new Add(), ms(40));      // to whom, what, timeout
-    } catch (Client.TimedOut silence) {
-        bob.log("no answer");
-    }
-}).latency(constant(ms(10))).crash(0, ms(5)).run();    // node 0 crashes at 5 ms
-crashed.spaceTime().title("Bob calls a store that crashes")
+bobCallsInVain(CounterStore::new, new Add())
 
 // %% [markdown]
 // Here the request had no effect, yet Bob sees exactly the same silence. He would also see it if the store were merely slow, and then his
@@ -608,55 +510,8 @@ once.touch().title("Can one slow message save both additions?")
 // the store, how far each client has got, and the value that a client has read but not yet used.
 
 // %% jupyter={"source_hidden": true}
-// Helpers: the states of two clients and a store, their graph, and the number of orders that lead to each final number
-record Turn(int steps, int saw) {                     // steps taken, number read but not yet written
-    String doing() { return steps == 0 ? "ready" : steps == 1 ? "saw " + saw : "done"; }
-}
-
-record Shared(int number, Turn ann, Turn bob) {
-    /** What can happen next if each client makes this many additions: even steps read, odd ones write. */
-    Map<String, Shared> next(int additions) {
-        var next = new TreeMap<String, Shared>();
-        if (ann.steps() < 2 * additions) {
-            var ahead = new Turn(ann.steps() + 1, ann.steps() % 2 == 0 ? number : 0);
-            if (ann.steps() % 2 == 0) next.put("Ann reads", new Shared(number, ahead, bob));
-            else next.put("Ann writes", new Shared(ann.saw() + 1, ahead, bob));
-        }
-        if (bob.steps() < 2 * additions) {
-            var ahead = new Turn(bob.steps() + 1, bob.steps() % 2 == 0 ? number : 0);
-            if (bob.steps() % 2 == 0) next.put("Bob reads", new Shared(number, ann, ahead));
-            else next.put("Bob writes", new Shared(bob.saw() + 1, ann, ahead));
-        }
-        return next;
-    }
-}
-
-Shared beginning() { return new Shared(0, new Turn(0, 0), new Turn(0, 0)); }
-
-StateGraph<Shared> states() {
-    return StateGraph.from(beginning(), state -> state.next(1))
-            .label(s -> "number " + s.number() + "\nAnn " + s.ann().doing() + "\nBob " + s.bob().doing())
-            .violation("update lost", s -> s.next(1).isEmpty() && s.number() < 2);
-}
-
-Chart endings(int additions) {
-    Map<Shared, Double> ways = Map.of(beginning(), 1.0);
-    for (int step = 0; step < 4 * additions; step++) {
-        var next = new LinkedHashMap<Shared, Double>();
-        ways.forEach((state, n) -> state.next(additions).values().forEach(s -> next.merge(s, n, Double::sum)));
-        ways = next;
-    }
-    var orders = new TreeMap<Integer, Double>();
-    ways.forEach((state, n) -> orders.merge(state.number(), n, Double::sum));
-    double[] counts = orders.values().stream().mapToDouble(n -> n).toArray();
-    return Chart.of(String.format("%,.0f of %,.0f orders end at %d, and none ends lower", counts[0], Arrays.stream(counts).sum(),
-                    orders.firstKey())).x("final number").y("orders").logY().yFrom(1)
-            .bars("orders", orders.keySet().stream().map(n -> "" + n).toArray(String[]::new), counts);
-}
-
-// %%
-var graph = states();
-graph.title("All " + graph.size() + " states")
+// Drawing: the states of two clients and a store
+allStates()
 
 // %% [markdown]
 // These twelve states are the whole system: nothing else can ever happen. Follow the arrows from the start to one of the two final states,
@@ -685,25 +540,15 @@ endings(10)                                        // additions per client
 // Threads lose updates too, but their gap between reading and writing lasts nanoseconds. Between machines it lasts milliseconds, and there
 // are usually more than two clients.
 
-// %% jupyter={"source_hidden": true}
-// Helper: the share of additions lost, for each number of clients
-Chart lossChart(int mostClients, int runs) {
-    double[] clients = new double[mostClients], lost = new double[mostClients];
-    for (int i = 0; i < mostClients; i++) {
-        clients[i] = i + 1;
-        lost[i] = percentLost(i + 1, runs);
-    }
-    return Chart.of(String.format("With %d clients, %.0f%% of the additions are lost", mostClients, lost[mostClients - 1]))
-            .subtitle("10 additions each; mean of " + runs + " seeds; random delays as in section 5")
-            .x("clients").y("additions lost (%)").yFrom(0).yTo(100).line("lost", clients, lost).points("lost", clients, lost);
-}
-double percentLost(int clients, int runs) {
-    return cluster(1, Store::new).with(clients, Adder::new).latency(exponential(ms(1), ms(10))).seeds(1, runs)
-            .map(run -> 100 - 10.0 * Store.in(run.nodes()).value() / clients).stream().mapToDouble(lost -> lost).average().orElse(0);
-}
-
 // %%
-lossChart(8, 100)                                  // up to 8 clients; 100 runs each
+double percentLost(int clients, int runs) {        // ten additions per client
+    return cluster(1, Store::new).with(clients, Adder::new)
+            .latency(exponential(ms(1), ms(10))).seeds(1, runs)
+            .map(run -> 100 - 10.0 * Store.in(run.nodes()).value() / clients)
+            .stream().mapToDouble(lost -> lost).average().orElse(0);
+}
+lossChart(8, 100,                                  // up to 8 clients; 100 runs each
+        (clients, runs) -> percentLost(clients, runs))
 
 // %% [markdown]
 // Two clients lose over a third of their work, and eight over three quarters.
@@ -884,10 +729,11 @@ progress()
 
 // %% tags=["check"]
 {
-    var writes = worst.trace().ofKind(Kind.DELIVER).stream().filter(e -> e.type().equals("Write"))
-            .map(e -> "" + e.from().name().charAt(0) + (int) written(e)).collect(Collectors.joining(" "));
+    var writes = worstRun().trace().ofKind(Kind.DELIVER, "Write").stream()
+            .map(e -> "" + e.from().name().charAt(0) + e.message().number("value")).collect(Collectors.joining(" "));
     assert writes.equals("B1 B2 B3 B4 B5 B6 B7 B8 B9 A1 A2 A3 A4 A5 A6 A7 A8 A9 A10 B2") : writes;
-    assert highest < 20 && lowest == 9;
+    var ends = Arrays.stream(thousandEndings()).summaryStatistics();
+    assert ends.getMax() < 20 && ends.getMin() == 9;
     assert ((CounterStore) race.node(0)).number == 1 && Collections.max(yours) < 20;
     long annsRead = race.trace().events().stream().filter(e -> e.kind() == Kind.SEND).findFirst().orElseThrow().seq();
     assert ((CounterClient) race.losing(annsRead).node(1)).left == 1;
@@ -903,12 +749,13 @@ progress()
     assert Store.in(naps.nodes()).value() == 2 && Store.in(small.nodes()).value() == 2;
     assert Store.in(napping(ms(65), ms(40)).nodes()).value() == 10;
     assert Store.in(once.nodes()).value() == 1 && Store.in(once.delaying(4, ms(3)).nodes()).value() == 2;      // event 4: Bob sends Read
-    assert graph.size() == 12 && endings(10).toString().contains("8 of 137,846,528,820 orders end at 2") : endings(10);
+    assert allStates().size() == 12 && endings(10).toString().contains("8 of 137,846,528,820 orders end at 2") : endings(10);
     assert every.isExhaustive() && every.holds("never ends below 2");
     assert explore(1, Store::new).with(2, Adder::new)
             .always("never ends below 3", s -> !s.messages().isEmpty() || Store.in(s.nodes()).value() >= 3).hasViolation();
-    assert cut.node(0).answered == 3 && cut.nodes().stream().map(n -> n.status).toList()
+    assert cut.node(0).answered() == 3 && cut.nodes().stream().map(n -> n.status()).toList()
             .equals(List.of("idle", "served", "timed out", "served"));
+    var crashed = crashDuringCall(CounterStore::new, new Add());
     assert crashed.delivered() == 0 && crashed.logBook().lines().getFirst().text().equals("no answer");
     assert percentLost(2, 100) > 100 / 3.0 && percentLost(8, 100) > 75;
 }
