@@ -65,19 +65,7 @@ kvTest.rate(200).run()
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the path of one request through the workbench
-sketch("You write the node; the workbench is everything else", "generator checker", "client history", "node service")
-        .icon("client", "person")
-        .subtitle("one request, from the generator to the checker").role("node", "your program")
-        .holds("generator", "invents operations").holds("client", "calls its node").holds("service", "a ready-made store")
-        .holds("history", "what clients saw").holds("checker", "valid or not?")
-        .icon("generator checker", "laptop").icon("history", "book").icon("service", "disk").mark("node", "the only part that you write")
-        .arrow("generator", "client", "operation", "The generator picks an operation, such as “write 3”, and a client for it.")
-        .arrow("client", "node", "request", "The client sends the request to its node.")
-        .arrow("node", "service", "call", "The node may send messages of its own, to other nodes or to a service.")
-        .arrow("service", "node", "ok", "The service responds.")
-        .arrow("node", "client", "response", "The node responds to the client.")
-        .arrow("client", "history", "outcome", "The operation is recorded with its start, its end and its outcome.")
-        .arrow("history", "checker", "history", "When the test is over, the checker judges the history.")
+pathOfRequest()
 
 // %% [markdown]
 // At one end, the **generator** decides which client sends which request, and when. Each client waits for its response before it asks
@@ -113,13 +101,7 @@ sketch("You write the node; the workbench is everything else", "generator checke
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a history written by hand, with times in ms
-Timeline.Bar bar(String client, String words, long from, long to, boolean blamed) {
-    return new Timeline.Bar(client, words, from, to, from + " ms", to == Timeline.OPEN ? "" : to + " ms", blamed);
-}
-Timeline.of("Where does Ann's 2 come from?", "three operations on one key", List.of(
-        bar("Ann", "write 1: ok", 0, 10, false),
-        bar("Bob", "write 2", 20, Timeline.OPEN, false),
-        bar("Ann", "read: ok, it is 2", 40, 50, false))).follow("2")
+unansweredWrite()
 
 // %% [markdown]
 // It could. Bob never got a response, but his write may have taken effect, and the order "write 1, write 2, read" explains everything. So
@@ -283,27 +265,15 @@ class RpcClient extends Node<Object> implements ClientNode {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: an echo server and a client, 10 ms apart; the client's results; a diagram that points at repeated calls
-Cluster<Node<?>> echoCalls(int calls, Duration timeout) {
-    return cluster(1, EchoServer::new).with(1, () -> new RpcClient(calls, timeout)).names("server", "client").latency(constant(ms(10)));
-}
-List<Object> resultsOf(Run<Node<?>> run) { return ((RpcClient) run.node(1)).results; }
-String inWords(MessageText m) { return m.has("msgId") ? "call " + m.number("msgId") : m.has("echo") ? "ok " + m.number("inReplyTo") : ""; }
-SpaceTime drawCalls(Run<Node<?>> run) {
-    var picture = run.spaceTime().withoutFields().subtitle("the client's results: " + resultsOf(run))
-            .title("The client completes %d %s, and the server executes %d"
-                    .formatted(resultsOf(run).size(), resultsOf(run).size() == 1 ? "call" : "calls", run.sent("EchoOk")));
-    var executed = new HashSet<Long>();
-    for (Event e : run.trace().ofKind(Kind.DELIVER))
-        if (e.type().equals("Echo") && !executed.add(e.message().number("msgId"))) picture = picture.mark(e.seq(), "executed again");
-    return picture.saying(text -> inWords(MessageText.of(text)));
-}
-
 // %%
-var lossy = echoCalls(4, ms(30))        // four calls to an echo server; the timeout
-        .loss(0.2).seed(21).run();
-drawCalls(lossy)
+Cluster<Node<?>> echoCalls(int calls, Duration timeout) {
+    return cluster(1, EchoServer::new).with(1, () -> new RpcClient(calls, timeout))
+            .names("server", "client").latency(constant(ms(10)));
+}
+List<Object> resultsOf(Run<?> run) { return ((RpcClient) run.node(1)).results; }
+
+var lossy = echoCalls(4, ms(30)).loss(0.2).seed(21).run();
+drawCalls(lossy, resultsOf(lossy))
 
 // %% [markdown]
 // Compare the two crosses. In call 2 the request is lost, which only costs time. In call 4 the *response* is lost. The client sees the same
@@ -336,8 +306,7 @@ var manyCalls = echoCalls(2_000, ms(30)).loss(0.2).run();
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction
-var meanAttempts = "1.56";
-reveal(question, meanAttempts)
+reveal(question, MEAN_ATTEMPTS)
 
 // %% [markdown]
 // It is tempting to say 1.25, since four messages in five arrive. But an attempt needs *two* messages to arrive, the request and the
@@ -355,7 +324,7 @@ reveal(question, meanAttempts)
     assert lossy.trace().ofKind(Kind.DROP).stream().map(e -> e.type() + " " + e.message().text("echo")).toList()
             .equals(List.of("Echo call 2", "EchoOk call 4")) : lossy.text();
     assert resultsOf(manyCalls).size() == 2_000 : resultsOf(manyCalls).size();
-    assert Math.abs(manyCalls.sent("Echo") / 2_000.0 - Double.parseDouble(meanAttempts)) < 0.03 : manyCalls.sent("Echo");
+    assert Math.abs(manyCalls.sent("Echo") / 2_000.0 - Double.parseDouble(MEAN_ATTEMPTS)) < 0.03 : manyCalls.sent("Echo");
     assert resultsOf(echoCalls(2, ms(15)).run()).equals(List.of("call 1", "call 2")) : "an early timeout is harmless";
     for (Event e : payments.trace().ofKind(Kind.SEND))
         assert payments.losing(e.seq()).sent("EchoOk") == (e.type().equals("Echo") ? 3 : 4) : e;
@@ -423,47 +392,6 @@ workload("echo", EchoServer::new).nodes(1).time(seconds(10)).run()
 //
 // **Vote before you look:** which of the four tests will be valid?
 
-// %% jupyter={"source_hidden": true}
-// Quiet, a broadcast node that keeps its values to itself
-class Quiet extends Node<Quiet.Msg> {
-    sealed interface Msg {}
-    record Topology(int msgId, Object topology) implements Msg {}
-    record Broadcast(int msgId, Object message) implements Msg {}
-    record Read(int msgId) implements Msg {}
-    record TopologyOk(int inReplyTo) {}
-    record BroadcastOk(int inReplyTo) {}
-    record ReadOk(int inReplyTo, List<Object> messages) {}
-
-    final List<Object> seen = new ArrayList<>();
-
-    @Override protected void receive(NodeId from, Msg msg) {
-        switch (msg) {
-            case Topology(int msgId, _) -> send(from, new TopologyOk(msgId));
-            case Broadcast(int msgId, Object message) -> {
-                seen.add(message);
-                send(from, new BroadcastOk(msgId));
-            }
-            case Read(int msgId) -> send(from, new ReadOk(msgId, List.copyOf(seen)));
-        }
-    }
-}
-
-// %% jupyter={"source_hidden": true}
-// Helper: a table with a column of results for each test
-Grid report(Map<String, LoadResult> tests) {
-    var rows = new LinkedHashMap<String, Function<LoadResult, String>>();
-    rows.put("valid?", t -> t.verdict().equals("unknown") ? "? unknown" : t.isValid() ? "✓ yes" : "✗ no");
-    for (String end : List.of("ok", "fail", "info")) rows.put("requests: " + end, t -> "" + (int) t.number("stats", end + "-count"));
-    for (String is : List.of("stable", "stale", "lost")) rows.put("values: " + is, t -> "" + (int) t.number("workload", is + "-count"));
-    rows.put("msgs-per-op", t -> "%.2f".formatted(t.messagesPerRequest()));
-    rows.put("median latency", t -> "%,.0f ms".formatted(t.medianLatency()));
-    rows.put("slowest latency", t -> "%,.0f ms".formatted(t.slowestLatency()));
-    var table = Grid.of("Which tests are valid, and at what cost?", "the broadcast workload").heads("test", List.copyOf(tests.keySet()));
-    for (var row : rows.entrySet())
-        table = table.row(row.getKey(), tests.values().stream().map(row.getValue()).map(Grid.Cell::of).toList());
-    return table;
-}
-
 // %%
 var flood = workload("broadcast", Flood::new).nodes(5).rate(10).latency(ms(10));
 var quiet = workload("broadcast", Quiet::new).nodes(5).rate(10).latency(ms(10));
@@ -511,24 +439,6 @@ report(tests)
 // One thing is still odd about test B. Its median latency is 0 ms, so for at least half of the values, no read came early enough to miss
 // them. Yet the slowest took 5 seconds. A summary cannot tell us why, so let's plot every value.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: missed(add, test), how long after its acknowledgement a read still missed a value, in ms; latencyChart(test)
-double missed(Operation add, LoadResult test) {
-    return test.history().operations().stream().filter(o -> o.f().equals("read") && o.isOk() && o.called() > add.returned())
-            .filter(read -> !((List<?>) read.output()).contains(add.input()))
-            .mapToDouble(read -> (read.calledAt() - add.returnedAt()) / 1e6).max().orElse(0);
-}
-Chart latencyChart(LoadResult test) {
-    var adds = test.history().operations().stream().filter(o -> o.f().equals("broadcast") && o.isOk()).toList();
-    var chart = chart("Which values were slow to spread?").subtitle("one point per acknowledged value")
-            .x("when the value was sent (s)").y("latency (ms)").yFrom(0).xFrom(0)
-            .points("a value", adds.stream().mapToDouble(add -> add.calledAt() / 1e9).toArray(),
-                    adds.stream().mapToDouble(add -> missed(add, test)).toArray());
-    for (Event cut : test.trace().ofKind(Kind.CUT)) chart = chart.mark(cut.time() / 1e9, "partition");
-    for (Event heal : test.trace().ofKind(Kind.HEAL)) chart = chart.mark(heal.time() / 1e9, "healed");
-    return chart;
-}
-
 // %%
 latencyChart(tests.get("B partitions"))
 
@@ -572,10 +482,7 @@ latencyChart(tests.get("B partitions"))
 
 // %% jupyter={"source_hidden": true}
 // Drawing: three operations from the history of the failed test
-Timeline.of("No order of these operations explains the read", "the key holds 0 at first; other reads are left out", List.of(
-        bar("client 2", "cas from 0 to 2: ok", 174, 194, false),
-        bar("client 3", "write 1: ok", 177, 187, false),
-        bar("client 1", "read: it is 2", 191, 201, true)))
+unexplainedRead()
 
 // %% [markdown]
 // The `cas` and the write overlap, so try both orders. If the write came first, the `cas` should have failed, because the key no longer
@@ -668,23 +575,9 @@ for (int rate : List.of(2, 200))
 // The number of keys should matter too, since requests for different keys don't compete. Let's vary the keys and the rate, with twenty
 // seeds for each setting, and count the tests that find the bug.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: found(keys, rate), the percentage of 20 tests that find the bug; foundChart(keys, rates)
-double found(int keys, int rate) {
-    return 5.0 * IntStream.rangeClosed(1, 20).filter(s -> hasty.keys(keys).rate(rate).seed(s).run().why().contains("not linear")).count();
-}
-Chart foundChart(List<Integer> keys, List<Integer> rates) {
-    var chart = chart("Which tests find the bug?").subtitle("20 tests per bar, each with the same number of requests")
-            .x("requests per second").y("tests that find the bug (%)").yFrom(0).yTo(100);
-    String[] names = rates.stream().distinct().map(String::valueOf).toArray(String[]::new);
-    for (int k : new TreeSet<>(keys))
-        chart = chart.bars(k == 1 ? "1 key" : k + " keys", names, rates.stream().distinct().mapToDouble(rate -> found(k, rate)).toArray());
-    return chart;
-}
-
 // %%
-foundChart(List.of(1, 4, 16),           // keys
-           List.of(5, 50, 200))         // requests per second
+foundChart(hasty, List.of(1, 4, 16),           // keys
+                  List.of(5, 50, 200))         // requests per second
 
 // %% [markdown]
 // Every test makes 200 requests. Aim them at one key in quick succession, and most tests find the bug. Spread the same requests over more
@@ -805,21 +698,13 @@ payments.touch().title("Can you make the client pay twice?")
 // If each message is lost with probability p, an attempt succeeds with probability (1 − p)², so a call takes 1/(1 − p)² attempts on
 // average.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: attempts(p), the measured mean per call; attemptsChart(p, p, …)
-double attempts(double p) {
-    return echoCalls(2_000, ms(30)).loss(p).seed(1).withoutFields().run().sent("Echo") / 2_000.0;
-}
-Chart attemptsChart(double... losses) {
-    double[] p = Arrays.stream(losses).sorted().toArray(), percent = Arrays.stream(p).map(x -> 100 * x).toArray();
-    return chart("Attempts per call, measured and calculated").subtitle("2,000 calls per point")
-            .x("messages lost (%)").y("mean attempts per call").yFrom(1).xFrom(0)
-            .points("measured", percent, Arrays.stream(p).map(x -> attempts(x)).toArray())
-            .paper("1/(1 − p)²", percent, Arrays.stream(p).map(x -> 1 / ((1 - x) * (1 - x))).toArray());
-}
-
 // %%
-attemptsChart(0, 0.1, 0.2, 0.3, 0.4)        // the share of messages that are lost
+double attempts(double p) {                 // the mean per call
+    var run = echoCalls(2_000, ms(30)).loss(p).seed(1).withoutFields().run();
+    return run.sent("Echo") / 2_000.0;
+}
+attemptsChart(p -> attempts(p),
+        0, 0.1, 0.2, 0.3, 0.4)              // the share of messages that are lost
 
 // %% [markdown]
 // ### Watch a short test
@@ -867,12 +752,9 @@ var process = workload("echo", EchoServer::new).nodes(1).rate(100).requests(20)
 //
 // `.mix(…)` sets the share of reads, and we turn it up to 100%. What can go wrong if no client ever writes?
 
-// %% jupyter={"source_hidden": true}
-// Helper: withReads(percent), a test with this mix
-LoadResult withReads(int percent) { return hasty.rate(200).mix(Math.min(percent, 100) / 100.0).run(); }
-
 // %%
-withReads(100)          // the percentage of requests that are reads
+var onlyReads = hasty.rate(200).mix(1).run();   // the share of requests that are reads
+onlyReads
 
 // %% [markdown]
 // Nothing was ever written, so every read gets error 20, "no such key". That answers the question, so the read counts as a success. But a
@@ -892,9 +774,10 @@ withReads(100)          // the percentage of requests that are reads
     assert writes > 0.15 && writes < 0.25 && racy.rate(2).run().coverage().functions().get("cas").ok() < 8 : writes;
     var fast = hasty.rate(200).run().coverage();
     assert hasty.rate(2).run().coverage().readsDuringWrites() == 0 && Math.abs(fast.readsDuringWrites() - 0.75 * fast.reads()) < 5 : fast;
-    assert found(1, 200) >= 75 && found(16, 200) <= 10 && found(1, 5) <= 10 : found(1, 200);
-    assert withReads(100).why().contains("nothing was tested") && withReads(100).verdict().equals("unknown") : "only reads";
-    assert withReads(100).text().contains("?      valid") : "neither yes nor no";
+    double contended = found(hasty.keys(1).rate(200));
+    assert contended >= 75 && found(hasty.keys(16).rate(200)) <= 10 && found(hasty.keys(1).rate(5)) <= 10 : contended;
+    assert onlyReads.why().contains("nothing was tested") && onlyReads.verdict().equals("unknown") : "only reads";
+    assert onlyReads.text().contains("?      valid") : "neither yes nor no";
     Supplier<TwoStep> fixed = () -> new TwoStep() {
         @Override void put(Caller c, int key, int value) {
             if (c.cas() == null) super.put(c, key, value);
@@ -959,23 +842,6 @@ class Sum extends Node<Sum.Msg> {
     }
     void added(Job job) { send(job.client(), new AddOk(job.msgId())); }
     int number(Job job) { waiting.put(++calls, job); return calls; }
-}
-
-// %% jupyter={"source_hidden": true}
-// Helpers: behind(read, test), the sum acknowledged before a read began minus the sum that it returned; behindChart(tests)
-double behind(Operation read, LoadResult test) {
-    return test.history().operations().stream().filter(o -> o.f().equals("add") && o.isOk() && o.returned() < read.called())
-            .mapToLong(o -> (Long) o.input()).sum() - (Long) read.output();
-}
-Chart behindChart(Map<String, LoadResult> tests) {
-    var chart = chart("How far each read is behind the acknowledged adds").subtitle("one counter on each service; one point per read")
-            .x("time (s)").y("acknowledged sum minus the sum read").xFrom(0);
-    tests.forEach((service, test) -> {
-        var reads = test.history().operations().stream().filter(o -> o.f().equals("read") && o.isOk()).toList();
-        chart.points(service + (test.isValid() ? " (valid)" : " (not valid)"),
-                reads.stream().mapToDouble(r -> r.calledAt() / 1e9).toArray(), reads.stream().mapToDouble(r -> behind(r, test)).toArray());
-    });
-    return chart;
 }
 
 // %%
