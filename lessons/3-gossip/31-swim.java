@@ -18,14 +18,7 @@ lesson("31-swim", "0.1")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: one probe, whose direct ping is lost
-sketch("A ping is lost, and a helper finds another path", "prober", "helper", "target")
-        .subtitle("all three are ordinary nodes, which run the same program")
-        .lostArrow("prober", "target", "ping", "The prober pings the target.")
-        .arrow("prober", "helper", "ping-req", "It hears nothing, so it asks a helper to try.")
-        .arrow("helper", "target", "ping", "The helper pings the target.")
-        .arrow("target", "helper", "ack", "The target acknowledges.")
-        .arrow("helper", "prober", "ack", "The helper passes the ack on to the prober.")
-        .mark("target", "Alive all along")
+helperFindsAnotherPath()
 
 // %% [markdown]
 // The question is called a **ping**, and the response an **ack**, short for acknowledgement. Had the first node trusted the silence, it
@@ -58,40 +51,6 @@ var big = "Each of 10,000 machines sends one ping per second. "
         + "How long does it take until one of them notices a crash?";
 predict(big, "", "about 2 s", "about 8 s", "about 20 s", "more than an hour")
 
-// %% jupyter={"source_hidden": true}
-// Helpers: the time from a crash to the first suspicion, measured on the course's Swim, which can simulate 10,000 nodes
-class Watch extends Swim {
-    Map<NodeId, Duration> suspectedAt = new TreeMap<>();
-    Watch(Options options) { super(options); }
-    @Override protected Belief accusation(Belief known) {
-        if (known.status() == Status.ALIVE) suspectedAt.putIfAbsent(known.by(), now());      // an "alive" comes from the node itself
-        return known;                                                                         // we need not spread the suspicion
-    }
-}
-double secondsUntilNoticed(Run<Watch> run, Fault.Crash crash) {
-    return run.nodes().stream().filter(Objects::nonNull).map(node -> node.suspectedAt.get(NodeId.of(crash.node())))
-            .filter(Objects::nonNull).mapToDouble(at -> at.minus(crash.at()).toMillis() / 1e3).min().orElse(Double.NaN);
-}
-double meanDelay(Cluster<Watch> crashing, int runs) {
-    return crashing.latency(constant(ms(1))).events(10_000_000).until(seconds(11)).seeds(1, runs)
-            .map(run -> run.faults().stream().mapToDouble(fault -> secondsUntilNoticed(run, (Fault.Crash) fault)).toArray())
-            .stream().flatMapToDouble(Arrays::stream).average().orElseThrow();
-}
-
-// %% jupyter={"source_hidden": true}
-// Helpers: detectionTime(n), the mean of about 100 crashes, and a chart of it
-double detectionTime(int n) {
-    int perRun = Math.clamp(n / 20, 1, 100);
-    Fault[] crashes = IntStream.range(0, perRun).mapToObj(node -> new Fault.Crash(seconds(1), null, node)).toArray(Fault[]::new);
-    return meanDelay(cluster(n, () -> new Watch(Options.PAPER)).fault(crashes), 100 / perRun);
-}
-Chart detectionChart(double[] sizes, double[] times) {
-    int last = sizes.length - 1;
-    String finding = "A crash is noticed after %.1f s among %,.0f nodes, and after %.1f s among %,.0f";
-    return Chart.of(finding.formatted(times[0], sizes[0], times[last], sizes[last])).logX().yFrom(0).yTo(4)
-            .x("nodes").y("mean time until the first node notices (s)").line("one ping per node per second", sizes, times);
-}
-
 // %%
 double[] sizes = {10, 100, 1_000, 10_000};
 // For each size, the mean over about 100 simulated crashes
@@ -100,7 +59,6 @@ detectionChart(sizes, times)
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction: the option closest to the measured mean
-String closestOption(double s) { return s < 4 ? "about 2 s" : s < 13 ? "about 8 s" : s < 300 ? "about 20 s" : "more than an hour"; }
 reveal(big, closestOption(times[times.length - 1]))
 
 // %% [markdown]
@@ -165,25 +123,12 @@ class Pinger extends Node<Object> {
 // %% [markdown]
 // Now take three healthy nodes, and break only the link between n0 and n2.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: three nodes with no link between n0 and n2, a picture of n0's first verdict, and the number of "dead" entries in all lists
-Run<Pinger> brokenLink(Supplier<Pinger> node) {
-    return cluster(3, node).fault(new Fault.Cut(ms(0), null, List.of(0), List.of(2), false))
-            .seed(1).latency(constant(ms(20))).run(seconds(4));
-}
-Shown firstVerdict(Run<Pinger> run) {
-    var picture = run.spaceTime().rows("n0", "n2", "n1").withoutFields().saying(Event::typeOf).byStep()
-            .subtitle("only the link between n0 and n2 is broken");
-    if (run.node(0).dead.isEmpty()) return picture.title("n0 considers both others alive");
-    long verdict = run.spans("dead").stream().filter(span -> span.node().index() == 0).toList().getFirst().to().toNanos();
-    return picture.between(Math.max(0, verdict - seconds(1).toNanos()), verdict).arriving().title("n0 gives up on a healthy node")
-            .violation(e -> e.kind() == Kind.FIRE && e.time() == verdict, "no ack, so n2 is declared dead");
-}
-int deadEntries(Run<? extends Pinger> run) {
-    return run.nodes().stream().filter(Objects::nonNull).mapToInt(node -> node.dead.size()).sum();
-}
-
 // %%
+Run<Pinger> brokenLink(Supplier<Pinger> node) {
+    return cluster(3, node).seed(1).latency(constant(ms(20)))
+            .fault(new Fault.Cut(ms(0), null, List.of(0), List.of(2), false))
+            .run(seconds(4));
+}
 firstVerdict(brokenLink(Pinger::new))
 
 // %% [markdown]
@@ -228,9 +173,12 @@ class Prober extends Pinger {
 // the network: click messages to lose them.
 
 // %%
+int deadEntries(Run<?> run) {                   // in the lists of all nodes
+    return run.nodesOf(Pinger.class).stream().mapToInt(node -> node.dead.size()).sum();
+}
 var helped = cluster(3, () -> new Prober(1)).seed(1).run(ms(2_500));
 helped.touch().label("Ping", "ping").label("Ack", "ack")
-        .check("no false positive", run -> deadEntries(run) == 0)  // all lists empty
+        .check("no false positive", run -> deadEntries(run) == 0)
         .title("How many messages must be lost to cause a false positive?")
 
 // %% [markdown]
@@ -251,13 +199,6 @@ helped.touch().label("Ping", "ping").label("Ack", "ack")
 //
 // From here on we use the library's `Swim`, which probes like `Prober` and also piggybacks. How long does it take to tell a thousand nodes?
 
-// %% jupyter={"source_hidden": true}
-// Helper: whoKnows(cluster, time) runs the cluster, and draws which nodes have heard about n0
-Shown whoKnows(Cluster<Swim> nodes, Duration time) {
-    return nodes.withoutFields().run(time).population("{beliefs.n0?has heard of the crash} | thinks n0 is alive")
-            .title("News of a crash spreads inside pings and acks");
-}
-
 // %%
 // n0 crashes at 1 s, and we watch for 12 s
 whoKnows(cluster(1_000, Swim::new).crash(0, seconds(1)), seconds(12))
@@ -273,31 +214,14 @@ whoKnows(cluster(1_000, Swim::new).crash(0, seconds(1)), seconds(12))
 // probes a minute, so four or five of them fail. Worse, a node may pause, say for a long garbage collection, and then no helper can get an
 // ack from it either. Let's freeze n3 for three seconds.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: what each node believes about n3, without and with incarnation numbers; the callout is at n3's latest refutation
-StateTimeline barsAboutN3(Run<Swim> run, String label) {
-    NodeId n3 = NodeId.of(3);
-    var bars = run.timeline().states(label).tone("good", "ALIVE").tone("wait", "SUSPECT").tone("down", "DEAD")
-            .subtitle("each bar shows what that node believes about n3");
-    Span latest = run.spans("incarnation").stream().filter(span -> span.node().equals(n3)).toList().getLast();
-    if (latest.is(0)) return bars;
-    Predicate<Event> refutes = e -> n3.equals(e.node()) && e.time() >= latest.from().toNanos();
-    return run.node(3) != null && run.node(0).status(n3) == Status.DEAD ? bars.violation(refutes, "n3 protests, but too late")
-            : bars.mark(refutes, "n3 answers: alive, " + latest.get("incarnation"));
-}
-Options NO_SECOND_CHANCE = Options.PAPER.withSuspicion(0).withFinalDeath(true);
-StateTimeline verdictsOnN3(Run<Swim> run) { return barsAboutN3(run, "{beliefs.n3.status} | ALIVE"); }
-StateTimeline beliefsAboutN3(Run<Swim> run) {
-    return barsAboutN3(run, "{beliefs.n3.status}, {beliefs.n3.incarnation} | ALIVE, {incarnation}");
-}
-
 // %%
 Cluster<Swim> frozen(int size, Supplier<Swim> node) {
     return cluster(size, node).seed(1)
             .fault(new Fault.Pause(seconds(2), seconds(5), 3));    // freezes n3
 }
 // As in our Prober, one failed probe means death, and the dead stay dead
-var expelled = frozen(4, () -> new Swim(NO_SECOND_CHANCE)).run(seconds(8));
+var noSecondChance = Options.PAPER.withSuspicion(0).withFinalDeath(true);
+var expelled = frozen(4, () -> new Swim(noSecondChance)).run(seconds(8));
 verdictsOnN3(expelled).title("What happens to a node that only pauses?")
 
 // %% [markdown]
@@ -519,22 +443,15 @@ grade("31-belief", MyBelief.class)
 //
 // It falls exponentially with k, at a cost that grows only linearly, and it does not depend on n.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: the percentage of probes of healthy nodes that fail, and a chart of it
-double falsePositives(double loss, int helpers) {                       // after 21 s, each of 100 nodes has judged 20 probes
-    return cluster(100, () -> new Prober(helpers)).loss(loss).until(seconds(21)).seeds(1, 3)
-            .map(run -> deadEntries(run) / 20.0).stream().mapToDouble(percent -> percent).average().orElseThrow();
-}
-Chart falsePositiveChart(double loss, int... helpers) {
-    String[] names = Arrays.stream(helpers).mapToObj(k -> "k = " + k).toArray(String[]::new);
-    return Chart.of("False positives when %.0f%% of messages are lost".formatted(100 * loss)).subtitle("100 nodes, 6,000 probes per bar")
-            .x("helpers").y("probes of healthy nodes that fail (%)")
-            .bars("measured", names, Arrays.stream(helpers).mapToDouble(k -> falsePositives(loss, k)).toArray())
-            .paper("formula", names, Arrays.stream(helpers).mapToDouble(k -> 100 * Formulas.falseAlarm(loss, k)).toArray());
-}
-
 // %%
-falsePositiveChart(0.1, 0, 1, 2, 3)        // the loss rate, then values of k
+double falsePositives(double loss, int k) {     // in percent
+    var runs = cluster(100, () -> new Prober(k)).loss(loss)
+            .until(seconds(21)).seeds(1, 3);    // each node judges 20 probes
+    return runs.map(run -> deadEntries(run) / 20.0).stream()
+            .mapToDouble(percent -> percent).average().orElseThrow();
+}
+double lossRate = 0.1;
+falsePositiveChart(lossRate, List.of(0, 1, 2, 3), k -> falsePositives(lossRate, k))
 
 // %% tags=["check"]
 {
@@ -567,13 +484,7 @@ falsePositiveChart(0.1, 0, 1, 2, 3)        // the loss rate, then values of k
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a suspicion travels to the suspect, and its refutation travels back
-sketch("A suspect refutes the suspicion with a higher number", "n0", "n1", "n3")
-        .subtitle("each update is about n3, and travels inside a ping or an ack")
-        .holds("n0", "its probe of n3 failed").holds("n1", "any other member").holds("n3", "was only paused")
-        .arrow("n0", "n1", "suspect, 0", "n0 suspects n3, in the latest incarnation that it knows: 0.")
-        .arrow("n1", "n3", "suspect, 0", "The update spreads, and reaches n3 itself.")
-        .arrow("n3", "n1", "alive, 1", "n3 raises its incarnation number to 1, and says that it is alive.")
-        .arrow("n1", "n0", "alive, 1", "This spreads too. The higher number wins, so n0 drops its suspicion.")
+suspectRefutes()
 
 // %% [markdown]
 // These are the paper's rules for which update overrides which:
@@ -729,26 +640,18 @@ refuted.beliefs().title("With incarnation numbers: a pause and a crash")
 // such packet informs a new node. So the number that know is multiplied by a constant factor in each period, and the time to reach n nodes
 // grows with **log n**. How much longer does the news take to spread in a larger cluster?
 
-// %% jupyter={"source_hidden": true}
-// Helpers: the percentage of nodes that know of n0's crash, every 0.2 s from the first suspicion on, and a chart of it
-double[] informed(int n) {
-    double[] counts = cluster(n, () -> new Member(1)).events(1_000_000).crash(0, seconds(1))
-            .probe("know", ms(200), nodes -> nodes.stream().filter(m -> m != null && m.list.containsKey(NodeId.of(0))).count())
-            .until(seconds(14)).seeds(1, 1).map(run -> run.series("know").values()).getFirst();
-    return Arrays.stream(counts).filter(count -> count > 0).map(count -> 100 * count / (n - 1)).toArray();
-}
-Chart spreadChart(int... clusterSizes) {
-    var chart = Chart.of("How the news of a crash spreads").subtitle("one run per line").xFrom(0).xTo(8)
-            .x("time since the first suspicion (s)").y("nodes that know (%)");
-    for (int n : clusterSizes) {
-        double[] share = informed(n);
-        chart.line("%,d nodes".formatted(n), IntStream.range(0, share.length).mapToDouble(i -> 0.2 * i).toArray(), share);
-    }
-    return chart;
-}
-
 // %%
-spreadChart(10, 100, 1_000)
+// The percentage that know of n0's crash, every 0.2 s from the first suspicion on
+double[] informed(int n) {
+    double[] counts = cluster(n, () -> new Member(1)).crash(0, seconds(1))
+            .probe("know", ms(200), nodes -> nodes.stream()
+                    .filter(m -> m != null && m.list.containsKey(NodeId.of(0))).count())
+            .events(1_000_000).until(seconds(14)).seeds(1, 1)
+            .map(run -> run.series("know").values()).getFirst();
+    return Arrays.stream(counts).filter(count -> count > 0)
+            .map(count -> 100 * count / (n - 1)).toArray();
+}
+spreadChart(List.of(10, 100, 1_000), n -> informed(n))
 
 // %% [markdown]
 // With ten times as many nodes, it takes only one or two seconds longer until *half* of them know. The last few take longer, because by
@@ -801,7 +704,7 @@ assert freeze().run(seconds(22)).node(0).dead.contains(NodeId.of(3)) : "n3 survi
         assert back.node(i).belief(n3).equals(new Belief(Status.ALIVE, 2, n3)) : back.node(i).beliefs();
     }
     for (int i = 0; i < 3; i++) {
-        assert frozen(4, () -> new Swim(NO_SECOND_CHANCE)).run(ms(4_999)).node(i).status(n3) == Status.DEAD : "dead before it wakes up";
+        assert frozen(4, () -> new Swim(noSecondChance)).run(ms(4_999)).node(i).status(n3) == Status.DEAD : "dead before it wakes up";
         assert frozen(4, Swim::new).run(ms(4_999)).node(i).status(n3) == Status.SUSPECT : "only suspected";
         assert survived.node(i).belief(n3).equals(new Belief(Status.ALIVE, 1, n3)) : survived.node(i).beliefs();
     }
@@ -831,15 +734,13 @@ assert freeze().run(seconds(22)).node(0).dead.contains(NodeId.of(3)) : "n3 survi
 // consider each other alive? To keep the search finite, pings have no sequence numbers, and the network *settles* after each step: all
 // messages arrive in order before the next timer fires. So late and reordered messages are not covered.
 
-// %% jupyter={"source_hidden": true}
-// Helper: recovery(node), the search described above. Raising its limits makes it take minutes
+// %%
+// Raising the limits of this search makes it take minutes
 var small = Options.PAPER.withNumbers(1).withLambda(1);   // updates are sent twice
 Exploration<Swim> recovery(Supplier<Swim> node) {
     return explore(3, node).settling().cuts(1).alwaysPossibly("all alive again",
             s -> s.nodes().stream().allMatch(n -> n.alive().size() == s.size()));
 }
-
-// %%
 var comeBack = recovery(() -> new Swim(small));
 comeBack.verdict()
 

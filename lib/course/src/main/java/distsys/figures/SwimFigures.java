@@ -1,0 +1,204 @@
+package distsys.figures;
+
+import static distsys.Lab.chart;
+import static distsys.Lab.cluster;
+import static distsys.Lab.constant;
+import static distsys.Lab.ms;
+import static distsys.Lab.seconds;
+import static distsys.Lab.sketch;
+
+import distsys.Cluster;
+import distsys.Run;
+import distsys.Sketch;
+import distsys.algo.swim.Belief;
+import distsys.algo.swim.Formulas;
+import distsys.algo.swim.Options;
+import distsys.algo.swim.Status;
+import distsys.algo.swim.Swim;
+import distsys.model.NodeId;
+import distsys.run.Fault;
+import distsys.see.Chart;
+import distsys.see.Shown;
+import distsys.see.StateTimeline;
+import distsys.trace.Event;
+import distsys.trace.Kind;
+import distsys.trace.MessageText;
+import distsys.trace.Span;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.function.IntToDoubleFunction;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/** The pictures of "SWIM". */
+public final class SwimFigures {
+
+    private SwimFigures() {}
+
+    /** One probe, whose direct ping is lost. */
+    public static Sketch helperFindsAnotherPath() {
+        return sketch("A ping is lost, and a helper finds another path",
+                        "prober", "helper", "target")
+                .subtitle("all three are ordinary nodes, which run the same program")
+                .lostArrow("prober", "target", "ping", "The prober pings the target.")
+                .arrow("prober", "helper", "ping-req",
+                        "It hears nothing, so it asks a helper to try.")
+                .arrow("helper", "target", "ping", "The helper pings the target.")
+                .arrow("target", "helper", "ack", "The target acknowledges.")
+                .arrow("helper", "prober", "ack", "The helper passes the ack on to the prober.")
+                .mark("target", "Alive all along");
+    }
+
+    /** A member that only notes when it first suspects another, and spreads no suspicion. */
+    public static final class Watch extends Swim {
+
+        private final Map<NodeId, Duration> suspectedAt = new TreeMap<>();
+
+        /** A member with these settings. */
+        public Watch(Options options) {
+            super(options);
+        }
+
+        @Override protected Belief accusation(Belief known) {
+            // An "alive" comes from the node itself.
+            if (known.status() == Status.ALIVE) suspectedAt.putIfAbsent(known.by(), now());
+            return known;
+        }
+    }
+
+    private static double secondsUntilNoticed(Run<Watch> run, Fault.Crash crash) {
+        return run.nodesOf(Watch.class).stream()
+                .map(node -> node.suspectedAt.get(NodeId.of(crash.node())))
+                .filter(Objects::nonNull)
+                .mapToDouble(at -> at.minus(crash.at()).toMillis() / 1e3).min().orElse(Double.NaN);
+    }
+
+    /** The mean seconds from one of a cluster's crashes to the first suspicion. */
+    public static double meanDelay(Cluster<Watch> crashing, int runs) {
+        return crashing.latency(constant(ms(1))).events(10_000_000).until(seconds(11))
+                .seeds(1, runs)
+                .map(run -> run.faults().stream()
+                        .mapToDouble(fault -> secondsUntilNoticed(run, (Fault.Crash) fault))
+                        .toArray())
+                .stream().flatMapToDouble(Arrays::stream).average().orElseThrow();
+    }
+
+    /** That mean for about 100 crashes in clusters of n nodes. */
+    public static double detectionTime(int n) {
+        int perRun = Math.clamp(n / 20, 1, 100);
+        var crashes = IntStream.range(0, perRun)
+                .mapToObj(node -> new Fault.Crash(seconds(1), null, node)).toList();
+        return meanDelay(cluster(n, () -> new Watch(Options.PAPER)).faults(crashes), 100 / perRun);
+    }
+
+    /** The time until a crash is noticed, by the size of the cluster. */
+    public static Chart detectionChart(double[] sizes, double[] times) {
+        int last = sizes.length - 1;
+        return chart("A crash is noticed after %.1f s among %,.0f nodes, "
+                        .formatted(times[0], sizes[0])
+                        + "and after %.1f s among %,.0f".formatted(times[last], sizes[last]))
+                .logX().yFrom(0).yTo(4)
+                .x("nodes").y("mean time until the first node notices (s)")
+                .line("one ping per node per second", sizes, times);
+    }
+
+    /** The option of the prediction that is closest to this time. */
+    public static String closestOption(double seconds) {
+        if (seconds < 4) return "about 2 s";
+        if (seconds < 13) return "about 8 s";
+        return seconds < 300 ? "about 20 s" : "more than an hour";
+    }
+
+    /** The second before n0 first adds a node to its field dead, or else the whole run. */
+    public static Shown firstVerdict(Run<?> run) {
+        var picture = run.spaceTime().rows("n0", "n2", "n1").withoutFields()
+                .labelling(MessageText::type).byStep()
+                .subtitle("only the link between n0 and n2 is broken");
+        var lists = run.spans("dead").stream().filter(span -> span.node().index() == 0).toList();
+        if (lists.size() < 2) return picture.title("n0 considers both others alive");
+        long verdict = lists.getFirst().to().toNanos();
+        return picture.between(Math.max(0, verdict - seconds(1).toNanos()), verdict).arriving()
+                .title("n0 gives up on a healthy node")
+                .violation(e -> e.kind() == Kind.FIRE && e.time() == verdict,
+                        "no ack, so n2 is declared dead");
+    }
+
+    /** Runs the cluster, and draws which nodes have heard about n0. */
+    public static Shown whoKnows(Cluster<Swim> nodes, Duration time) {
+        return nodes.withoutFields().run(time)
+                .population("{beliefs.n0?has heard of the crash} | thinks n0 is alive")
+                .title("News of a crash spreads inside pings and acks");
+    }
+
+    /** The callout is at n3's latest refutation. */
+    private static StateTimeline barsAboutN3(Run<Swim> run, String label) {
+        NodeId n3 = NodeId.of(3);
+        var bars = run.timeline().states(label)
+                .tone("good", "ALIVE").tone("wait", "SUSPECT").tone("down", "DEAD")
+                .subtitle("each bar shows what that node believes about n3");
+        Span latest = run.spans("incarnation").stream().filter(span -> span.node().equals(n3))
+                .toList().getLast();
+        if (latest.is(0)) return bars;
+        Predicate<Event> refutes = e -> n3.equals(e.node()) && e.time() >= latest.from().toNanos();
+        if (run.node(3) != null && run.node(0).status(n3) == Status.DEAD) {
+            return bars.violation(refutes, "n3 protests, but too late");
+        }
+        return bars.mark(refutes, "n3 answers: alive, " + latest.get("incarnation"));
+    }
+
+    /** What each node believes about n3. */
+    public static StateTimeline verdictsOnN3(Run<Swim> run) {
+        return barsAboutN3(run, "{beliefs.n3.status} | ALIVE");
+    }
+
+    /** The same, with incarnation numbers. */
+    public static StateTimeline beliefsAboutN3(Run<Swim> run) {
+        return barsAboutN3(run,
+                "{beliefs.n3.status}, {beliefs.n3.incarnation} | ALIVE, {incarnation}");
+    }
+
+    /** The percentage of false positives by the number of helpers, beside the formula's. */
+    public static Chart falsePositiveChart(double loss, List<Integer> helpers,
+            IntToDoubleFunction percentWith) {
+        String[] names = helpers.stream().map(k -> "k = " + k).toArray(String[]::new);
+        double[] measured = helpers.stream().mapToDouble(percentWith::applyAsDouble).toArray();
+        double[] expected = helpers.stream().mapToDouble(k -> 100 * Formulas.falseAlarm(loss, k))
+                .toArray();
+        return chart("False positives when %.0f%% of messages are lost".formatted(100 * loss))
+                .subtitle("100 nodes, 6,000 probes per bar")
+                .x("helpers").y("probes of healthy nodes that fail (%)")
+                .bars("measured", names, measured).paper("formula", names, expected);
+    }
+
+    /** A suspicion travels to the suspect, and its refutation travels back. */
+    public static Sketch suspectRefutes() {
+        return sketch("A suspect refutes the suspicion with a higher number", "n0", "n1", "n3")
+                .subtitle("each update is about n3, and travels inside a ping or an ack")
+                .holds("n0", "its probe of n3 failed").holds("n1", "any other member")
+                .holds("n3", "was only paused")
+                .arrow("n0", "n1", "suspect, 0",
+                        "n0 suspects n3, in the latest incarnation that it knows: 0.")
+                .arrow("n1", "n3", "suspect, 0", "The update spreads, and reaches n3 itself.")
+                .arrow("n3", "n1", "alive, 1",
+                        "n3 raises its incarnation number to 1, and says that it is alive.")
+                .arrow("n1", "n0", "alive, 1",
+                        "This spreads too. The higher number wins, so n0 drops its suspicion.");
+    }
+
+    /** One line per size of cluster, from the percentage of nodes that know at every 0.2 s. */
+    public static Chart spreadChart(List<Integer> sizes, IntFunction<double[]> informed) {
+        var chart = chart("How the news of a crash spreads").subtitle("one run per line")
+                .xFrom(0).xTo(8).x("time since the first suspicion (s)").y("nodes that know (%)");
+        for (int n : sizes) {
+            double[] share = informed.apply(n);
+            double[] times = IntStream.range(0, share.length).mapToDouble(i -> 0.2 * i).toArray();
+            chart.line("%,d nodes".formatted(n), times, share);
+        }
+        return chart;
+    }
+}
