@@ -19,14 +19,7 @@ lesson("52-cap-and-pacelc", "0.1")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: Asia's dilemma
-sketch("Ann has booked the last room, but Asia cannot know that", "Ann", "Europe", "Asia", "Bob")
-        .icon("Ann Bob", "person")
-        .subtitle("two servers, each with a copy of the data").holds("Europe", "room is booked").holds("Asia", "room is empty")
-        .arrow("Ann", "Europe", "book it", "Ann books the last room.")
-        .arrow("Europe", "Ann", "ok", "Europe confirms the booking.")
-        .lostArrow("Europe", "Asia", "booked", "Europe tries to tell Asia.")
-        .arrow("Bob", "Asia", "still free?", "Bob asks about the room.")
-        .partition("Ann Europe", "Asia Bob").follow("booked").mark("Asia", "Answer, or wait?")
+answerOrWait()
 
 // %% [markdown]
 // Put yourself in Asia's place. If you answer from your own copy, you may offer Bob a room that is gone. If you wait until you have heard
@@ -59,18 +52,7 @@ sketch("Ann has booked the last room, but Asia cannot know that", "Ann", "Europe
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the two runs of the proof
-sketch("Asia receives the same messages in both runs, so it gives the same answer",
-        "Ann1 Ann2", "Europe1 Europe2", "Asia1 Asia2", "Bob1 Bob2")
-        .icon("Ann1 Ann2 Bob1 Bob2", "person")
-        .subtitle("in run 1, Ann does nothing · in run 2, she books the room")
-        .arrow("Bob1", "Asia1", "read", "Run 1: Bob reads.")
-        .arrow("Asia1", "Bob1", "empty", "Asia gives the only correct answer.")
-        .arrow("Ann2", "Europe2", "book it", "Run 2: Ann books first.")
-        .lostArrow("Europe2", "Asia2", "booked", "Europe may try to tell Asia.")
-        .arrow("Europe2", "Ann2", "ok", "Europe must confirm anyway.")
-        .arrow("Bob2", "Asia2", "read", "Bob reads, exactly as in run 1.")
-        .arrow("Asia2", "Bob2", "empty", "Asia answers exactly as in run 1.")
-        .partition("Ann1 Ann2 Europe1 Europe2", "Asia1 Asia2 Bob1 Bob2").follow("booked").violation("Bob2", "Now the answer is stale")
+twoRunsOfTheProof()
 
 // %% [markdown]
 // 1. **In the first run nothing is written, and Bob reads.** The store is available, so Asia answers. It is linearizable, so the answer is
@@ -98,47 +80,6 @@ sketch("Asia receives the same messages in both runs, so it gives the same answe
 // by the primary or by any other replica, and we call this the *primary and replicas* store.
 //
 // Ann books the room during a partition. Then Bob looks it up, and tries to book it too.
-
-// %% jupyter={"source_hidden": true}
-// Helpers: regions(server, delay, clients…), a server per region, and the region of each client; read(key); write(key, value)
-int SERVERS = 3, EUROPE = 0, ASIA = 1, AMERICA = 2, BOB = 4;      // clients are numbered after the servers
-Cluster<Node<?>> regions(Supplier<Node<?>> server, int delay, int... clients) {
-    Duration far = ms(delay), here = ms(0);
-    Duration[][] oneWay = {{here, far, far}, {far, here, far}, {far, far, here}};
-    return Lab.<Node<?>>cluster(SERVERS, server).names("Europe", "Asia", "America").latency(constant(ms(1)))
-            .distances(oneWay, IntStream.concat(IntStream.range(0, SERVERS), IntStream.of(clients)).toArray());
-}
-Node<?> primaryAndReplicas() { return new PrimaryBackup(SERVERS); }
-Ask read(String key) { return new Ask(0, List.of(Step.read(key))); }
-Ask write(String key, Object value) { return new Ask(0, List.of(new Step("w", key, value))); }
-
-// %% jupyter={"source_hidden": true}
-// Helpers for runs with one read: staleRead(run), allAnswered(run), and draw(run, rows…), which reports both
-String inWords(String text) {
-    var message = MessageText.of(text);
-    if (!message.has("steps")) return message.has("ask") ? "forward" : message.has("answer") ? "done" : "log";
-    var step = message.parts("steps").getFirst();
-    String key = step.text("key"), value = step.text("value");
-    if (step.text("f").equals("w")) return message.type().equals("Ask") ? "write " + key + " = " + value : "ok";
-    return message.type().equals("Ask") ? "read " + key : key + (value.equals("null") ? " is empty" : " = " + value);
-}
-boolean saysEmpty(Event e) { return e.kind() == Kind.DELIVER && inWords(e.payload()).endsWith("is empty"); }
-boolean staleRead(Run<?> run) {
-    var all = Asked.of(run.trace());
-    return run.events().stream().anyMatch(e -> saysEmpty(e)) && all.stream().filter(w -> !w.read() && w.took() != null)
-            .anyMatch(w -> all.stream().anyMatch(r -> r.read() && r.at().compareTo(w.at().plus(w.took())) >= 0));
-}
-boolean allAnswered(Run<?> run) { return Asked.of(run.trace()).stream().allMatch(request -> request.took() != null); }
-SpaceTime draw(Run<?> run, String... rows) {
-    String unanswered = allAnswered(run) ? "" : ", and a request is still unanswered";
-    var picture = run.spaceTime().subtitle("America is left out")
-            .title((staleRead(run) ? "Bob's read is stale" : "No read in this run is stale") + unanswered);
-    Predicate<Event> catchesUp = e -> e.kind() == Kind.DELIVER && e.type().equals("Replicate") && e.to().index() == ASIA;
-    if (run.events().stream().anyMatch(catchesUp)) picture = picture.mark(catchesUp, "Asia catches up");
-    if (staleRead(run)) picture = picture.violation(e -> saysEmpty(e), "misses the booking");
-    return picture.without(e -> e.kind() != Kind.CUT && !(e.isMessage() && e.payload().contains("Step(")))
-            .rows(rows).withoutFields().saying(text -> inWords(text));
-}
 
 // %%
 int delay = 10;                                // ms between regions, one way
@@ -171,12 +112,11 @@ draw(cutOff, "Ann", "Europe", "Asia", "Bob")
 // - **Rule 2: acknowledge a write only when the client's own replica has applied it.** Reads stay local, but a write waits for its turn in
 //   the log, so we call this the *ordered writes* store.
 //
-// One class implements all three stores, without retries or failover. It extends `LogCopy`, in which the primary sends its log to the
-// others every 40 ms. For rule 2, the primary reports each write's `position` in its log, so that the replica can tell when its own `log`
-// has caught up.
+// One class, `Replica`, implements all three stores, without retries or failover. It extends `LogCopy`, in which the primary sends its log
+// to the others every 40 ms. For rule 2, the primary reports each write's `position` in its log, so that the replica can tell when its own
+// `log` has caught up.
 
-// %% jupyter={"source_hidden": true}
-// Helper: LogCopy, a server's log of writes; the primary sends its log to the others every 40 ms
+// %%
 class LogCopy extends Node<Object> {
     record Replicate(List<Step> log) {}
     record Tick() {}
@@ -189,16 +129,19 @@ class LogCopy extends Node<Object> {
     @Override protected void start() { if (isPrimary()) after(ms(40), new Tick()); }
 
     @Override protected void receive(NodeId from, Object msg) {
-        if (msg instanceof Replicate(List<Step> writes) && writes.size() > log.size()) log = new ArrayList<>(writes);
-        if (msg instanceof Tick) {
-            for (NodeId s : group()) if (!s.equals(id())) send(s, new Replicate(List.copyOf(log)));
+        if (msg instanceof Replicate(var writes) && writes.size() > log.size()) {
+            log = new ArrayList<>(writes);
+        } else if (msg instanceof Tick) {
+            var update = new Replicate(List.copyOf(log));
+            for (NodeId s : group()) if (!s.equals(id())) send(s, update);
             after(ms(40), new Tick());
         }
     }
-    Answer execute(Ask ask) {
+    Answer execute(Ask ask) {                      // on this server's own copy
         Step step = ask.steps().getFirst();
         if (!step.isRead()) log.add(step);
-        Object latest = log.reversed().stream().filter(write -> write.concerns(step.key())).findFirst().map(Step::value).orElse(null);
+        Object latest = null;
+        for (Step write : log) if (write.concerns(step.key())) latest = write.value();
         return new Answer(ask.ticket(), true, List.of(step.seeing(latest)));
     }
 }
@@ -298,54 +241,10 @@ predict(question, "", "1", "3", "5")
 //
 // <!-- reveal -->
 
-// %% jupyter={"source_hidden": true}
-// Helpers: sample(store, runs), what random clients observe in runs with a partition; partitionTable(results)
-record Observed(List<ModelMap> verdicts, List<Asked> asked) {
-    long count(Model model, Verdict verdict) { return verdicts.stream().filter(run -> run.verdict(model) == verdict).count(); }
-    boolean holds(Model model) { return count(model, Verdict.PASS) == verdicts.size(); }
-    String summary(Model model) {
-        long failed = count(model, Verdict.FAIL);
-        if (failed > 0) return "fails in " + failed + " of " + verdicts.size();
-        return holds(model) ? "holds in all " + verdicts.size() : "undecided";
-    }
-    long percentAnswered(int region, boolean reads) {      // of the requests that could be answered before the partition heals
-        var sent = asked.stream().filter(a -> a.client().index() == SERVERS + region && a.read() == reads)
-                .filter(a -> a.at().toMillis() >= 200 && a.at().toMillis() < 550).toList();
-        long answered = sent.stream().filter(a -> a.took() != null && a.at().plus(a.took()).toMillis() < 600).count();
-        return sent.isEmpty() ? -1 : 100 * answered / sent.size();
-    }
-    String label() {
-        if (holds(Model.LINEARIZABLE)) return "CP";
-        return percentAnswered(ASIA, true) == 100 && percentAnswered(ASIA, false) == 100 ? "AP" : "neither";
-    }
-}
-Observed sample(Supplier<Node<?>> store, int runs) {
-    var seen = new Observed(new ArrayList<>(), new ArrayList<>());
-    for (int seed = 1; seed <= runs; seed++) {
-        var recorder = History.recorder();
-        var run = regions(store, 10, EUROPE, ASIA, AMERICA).with(3, () -> new Customer(recorder, Habit.REGISTERS, SERVERS, 15))
-                .seed(seed).partition(ms(200), ms(600), ASIA, BOB).withoutFields().run(ms(1000)).orThrow();
-        seen.verdicts().add(ModelMap.of(recorder.history()));
-        seen.asked().addAll(Asked.of(run.trace()));
-    }
-    return seen;
-}
-Matrix partitionTable(Map<String, Observed> results) {
-    var table = Matrix.of("Is any store both linearizable and available?", "store (CAP label)")
-            .subtitle("the guarantees are counted in runs; the percentages are for Asia's requests during the partition");
-    results.forEach((store, seen) -> {
-        String row = store + " (" + seen.label() + ")";
-        for (Model model : List.of(Model.LINEARIZABLE, Model.SEQUENTIAL, Model.READ_YOUR_WRITES))
-            table.cell(row, model.title(), seen.holds(model), seen.summary(model));
-        for (boolean reads : List.of(true, false)) {
-            long share = seen.percentAnswered(ASIA, reads);
-            if (share >= 0) table.cell(row, reads ? "Reads answered" : "Writes answered", share == 100, share + "%");
-        }
-    });
-    return table;
-}
-
 // %%
+Observed sample(Supplier<Node<?>> store, int runs) {
+    return observePartition(regions(store, 10, EUROPE, ASIA, AMERICA), runs);
+}
 int runs = 12;                                 // per store, each with its own seed
 var results = new LinkedHashMap<String, Observed>();
 stores().forEach((name, store) -> results.put(name, sample(store, runs)));
@@ -353,7 +252,7 @@ partitionTable(results)
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from those runs
-reveal(question, "" + results.values().stream().filter(seen -> !seen.label().equals("neither")).count())
+reveal(question, howManyCpOrAp(results))
 
 // %% [markdown]
 // As the theorem demands, no row has a tick in every column. *Single copy* and *quorum* are CP: they stay linearizable, and the client in
@@ -387,24 +286,8 @@ reveal(question, "" + results.values().stream().filter(seen -> !seen.label().equ
 // light limits what better hardware can do. Call this one-way delay **d**, and add 1 ms for every message, local or not. How long does Bob
 // wait on a healthy network?
 
-// %% jupyter={"source_hidden": true}
-// Helpers: latency(store, d, request), Bob's mean wait in ms; latencyChart(d)
-double latency(Supplier<Node<?>> store, int d, Ask request) {
-    int period = 200 * (1 + d / 40) + 10;          // four requests, spread evenly over the 40 ms between two ticks
-    var run = regions(store, d, ASIA).client("Bob", c -> {
-        for (int i = 0; i < 4; i++) { c.tell(c.node(ASIA), request); c.pause(ms(period)); }
-    }).withoutFields().run(ms(4 * period)).orThrow();
-    return Asked.of(run.trace()).stream().mapToDouble(a -> a.took().toNanos() / 1e6).average().orElseThrow();
-}
-Chart latencyChart(int d) {
-    String[] names = stores().keySet().toArray(String[]::new);
-    Function<Ask, double[]> waits = ask -> stores().values().stream().mapToDouble(store -> latency(store, d, ask)).toArray();
-    return chart("How long Bob waits when the regions are " + d + " ms apart").subtitle("no partition; the primary is in another region")
-            .y("mean latency (ms)").bars("read", names, waits.apply(read("x"))).bars("write", names, waits.apply(write("x", 1)));
-}
-
 // %%
-knob("one-way delay d (ms)", 0, 80, d -> latencyChart(d)).at(20)
+knob("one-way delay d (ms)", 0, 80, d -> latencyChart(stores(), d)).at(20)
 
 // %% [markdown]
 // Move the slider. The short bars stay at 2 ms, because those requests never leave Asia. The others grow by 2d for a trip to the primary
@@ -429,13 +312,7 @@ knob("one-way delay d (ms)", 0, 80, d -> latencyChart(d)).at(20)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: one decision, and what it means with and without a partition
-var outcomes = Map.of(
-        "Bob's read\nreaches Asia", Map.of("ask Europe", "the data is\nnever stale", "use own copy", "the data\nmay be stale"),
-        "the data is\nnever stale", Map.of("partition", "Bob gets\nno answer", "else", "Bob waits\n44 ms"),
-        "the data\nmay be stale", Map.of("partition", "Bob gets\nan answer", "else", "Bob waits\nonly 2 ms"));
-StateGraph.from("Bob's read\nreaches Asia", state -> new TreeMap<>(outcomes.getOrDefault(state, Map.of())).descendingMap())
-        .violation("the price", Set.of("the data\nmay be stale", "Bob gets\nno answer", "Bob waits\n44 ms")::contains).goesOn(state -> true)
-        .title("Consistency costs availability in a partition, and latency the rest of the time").subtitle("the regions are 20 ms apart")
+askEuropeOrNot()
 
 // %% [markdown]
 // Neither branch is free. If Asia uses its own copy, it pays with consistency. If it asks Europe, it pays twice: with availability during a
@@ -564,25 +441,8 @@ distsys.problems.Problems.named("cap", 52)
 //
 // Here your classifier gets the requests from Asia and America in section 4's runs. One quadrant stays empty: why?
 
-// %% jupyter={"source_hidden": true}
-// Helper: quadrants(classifier), its label for each of the five stores
-Grid quadrants(Classifier classifier) {
-    var table = Grid.of("Where your classifier puts each store", "clients in Asia and America").heads("store", List.of("quadrant"));
-    for (String name : results.keySet()) {
-        var asked = results.get(name).asked().stream().filter(a -> a.client().index() > 3).toList();
-        String letters;
-        try {
-            letters = "" + classifier.letters(asked, ms(200), ms(600), ms(20));
-        } catch (RuntimeException unfinished) {
-            letters = "(finish MyClassifier first)";
-        }
-        table = table.row(name, List.of(Grid.Cell.of(letters)));
-    }
-    return table;
-}
-
 // %%
-quadrants(new MyClassifier())
+quadrants(new MyClassifier(), results)
 
 // %% [markdown]
 // <details><summary>Answer</summary>
@@ -621,17 +481,7 @@ quadrants(new MyClassifier())
 
 // %% jupyter={"source_hidden": true}
 // Drawing: three regions, and the path of one write
-sketch("Clients talk to their own region; only the servers talk across an ocean", "Bob Asia", "Ann Europe", "Cleo America")
-        .icon("Bob Ann Cleo", "person")
-        .subtitle("each region has a client and a server; one write by Bob")
-        .role("Ann", "client in Europe").role("Bob", "client in Asia").role("Cleo", "client in America")
-        .role("Europe", "primary").role("Asia America", "replica").holds("Europe", "data and log").holds("Asia America", "copy of both")
-        .arrow("Bob", "Asia", "write", "Bob sends his write to the nearest server.")
-        .arrow("Asia", "Europe", "Forward", "The replica forwards it. The primary appends it to its log and applies it.")
-        .arrow("Europe", "Asia", "Done", "The primary reports that the write is done, and its position in the log.")
-        .arrow("Asia", "Bob", "ok", "The replica acknowledges the write, although its own copy does not have it yet.")
-        .arrow("Europe", "America", "Replicate", "Every 40 ms the primary sends its log to the replicas.")
-        .arrow("Europe", "Asia", "Replicate", "Each replica applies the new writes in the order of the log.")
+pathOfOneWrite()
 
 // %% [markdown]
 // A read is much shorter: the nearest server answers from its own copy. Because the primary does not wait for the replicas, this is called
@@ -651,10 +501,7 @@ sketch("Clients talk to their own region; only the servers talk across an ocean"
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a history that is not linearizable
-Timeline.of("No instant for Ann's write fits both reads", "each bar lasts from the call to the return; x is empty at first", List.of(
-        new Timeline.Bar("Ann", "write x = 1", 0, 60, "0 ms", "60 ms", false),
-        new Timeline.Bar("Bob", "read: x = 1", 10, 25, "10 ms", "25 ms", false),
-        new Timeline.Bar("Cleo", "read: x is empty", 35, 50, "35 ms", "50 ms", true)))
+noInstantFits()
 
 // %% [markdown]
 // Bob saw the write, so it must take effect before his read ends. Cleo did not see it, so it must take effect after her read begins. But
@@ -677,15 +524,7 @@ Timeline.of("No instant for Ann's write fits both reads", "each bar lasts from t
 
 // %% jupyter={"source_hidden": true}
 // Drawing: one write in the cluster view
-regions(() -> new Replica(Store.ORDERED_WRITES), 10, EUROPE, ASIA).client("Ann", c -> {})
-        .client("Bob", c -> c.call(c.node(1), write("x", 1), seconds(1))).run(ms(60))
-        .view().title("When does Asia acknowledge the write?").log("log", "{key} = {value}", null)
-        .region("in Asia", "Asia Bob").region("in Europe", "Europe Ann").region("in America", "America")
-        .role("Europe", "primary").role("Asia America", "replica").row("held back", "{waiting.size}")
-        .label("Ask", "write x = 1").label("Forward", "Forward").label("Done", "Done").label("Replicate", "Replicate").label("Answer", "ok")
-        .note("Ask", "Bob sends his write to Asia.").note("Forward", "Asia forwards it to the primary, which applies it.")
-        .note("Done", "Asia learns that the write is first in the log. Its own log is still empty.")
-        .note("Replicate", "The log arrives, and the replicas apply the write.").note("Answer", "Asia acknowledges the write.")
+whenAsiaAcknowledges(() -> new Replica(Store.ORDERED_WRITES))
 
 // %% [markdown]
 // Why is this store sequentially consistent? We need one order of all operations that respects each client's own order.
@@ -709,22 +548,9 @@ regions(() -> new Replica(Store.ORDERED_WRITES), 10, EUROPE, ASIA).client("Ann",
 // If we divide the growth of a bar in section 5 by the growth of d, we get its *slope*: the number of times that the operation waits for a
 // message between regions.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: slope(store, near, far, request); slopeTable(near, far)
-long slope(Supplier<Node<?>> store, int near, int far, Ask request) {
-    return Math.round((latency(store, far, request) - latency(store, near, request)) / (far - near));
-}
-Grid slopeTable(int near, int far) {
-    var table = Grid.of("How many one-way delays an operation waits for", "the slope from d = " + near + " to " + far + " ms")
-            .heads("store", List.of("read", "write"));
-    for (var store : stores().entrySet()) table = table.row(store.getKey(), Stream.of(read("x"), write("x", 1))
-            .map(ask -> Grid.Cell.of("" + slope(store.getValue(), near, far, ask))).toList());
-    return table;
-}
-
 // %%
 int near = 10, far = 50;                       // two values of d, in ms
-slopeTable(near, far)
+slopeTable(stores(), near, far)
 
 // %% [markdown]
 // A trip to the primary and back has slope 2, and the quorum's two rounds have slope 4. In *A Critique of the CAP Theorem*, Kleppmann
@@ -736,11 +562,10 @@ slopeTable(near, far)
 //
 // #### Could a cleverer store avoid the wait?
 //
-// Not if it is at least sequentially consistent. Suppose that a write and a read together always take less than d. Two keys, `x` and `y`,
-// are empty, and Ann and Bob start at the same moment. Each writes one key and then reads the other:
+// Not if it is at least sequentially consistent. To see why, let's take a store that never waits. `LocalReplica` answers every request
+// from its own copy, and sends its log to the others every 40 ms.
 
-// %% jupyter={"source_hidden": true}
-// Helper: LocalReplica, a server that answers every request from its own copy and sends its log to the others every 40 ms
+// %%
 class LocalReplica extends Node<Object> {
     record Write(long time, int server, Step step) {
         boolean isOlderThan(Write other) {         // the server's number breaks ties
@@ -785,16 +610,13 @@ class LocalReplica extends Node<Object> {
     }
 }
 
+// %% [markdown]
+// Now suppose that, as in this store, a write and a read together always take less than d. Two keys, `x` and `y`, are empty, and Ann and
+// Bob start at the same moment. Each writes one key and then reads the other:
+
 // %% jupyter={"source_hidden": true}
 // Drawing: two clients finish before any message can cross
-var twoKeys = regions(() -> new LocalReplica(true), 10, EUROPE, ASIA)
-        .client("Ann", c -> { c.pause(ms(38)); c.call(c.node(0), write("x", 1), seconds(1)); c.call(c.node(0), read("y"), seconds(1)); })
-        .client("Bob", c -> { c.pause(ms(38)); c.call(c.node(1), write("y", 1), seconds(1)); c.call(c.node(1), read("x"), seconds(1)); })
-        .run(ms(60));
-twoKeys.spaceTime().without(e -> !e.isMessage() || !e.payload().contains("Step(")).rows("Ann", "Europe", "Asia", "Bob").withoutFields()
-        .saying(text -> inWords(text)).between(ms(37), ms(52)).toScale()
-        .title("Both clients finish before either write has crossed the ocean")
-        .subtitle("last writer wins, with no partition; d = 10 ms")
+fasterThanAMessage(() -> new LocalReplica(true))
 
 // %% [markdown]
 // Both finish before any message can cross, so both read "empty". Now try to put the four operations into one order. It must begin with a
@@ -921,7 +743,7 @@ twoKeys.spaceTime().without(e -> !e.isMessage() || !e.payload().contains("Step("
 // - Run the quorum store in five equidistant regions. Do its slopes change?
 // - Write the mirror image of *ordered writes*: a write is answered immediately, and a read waits until all writes by this server's
 //   clients have been applied. Is it still sequentially consistent?
-// - In the helper `sample`, make the clocks differ by 300 ms (`skew`). Which columns of the table in section 4 change for *last writer
+// - In `sample`, make the clocks differ by 300 ms (`skew`). Which columns of the table in section 4 change for *last writer
 //   wins*?
 
 // %% [markdown]
@@ -974,7 +796,7 @@ healthy.touch().hide("Wake", "Tick")
 // This model demands only that every client sees a write after the writes that may have caused it: those that its author had made or seen
 // before. Clients may see unrelated writes in different orders, so in the two-key example above, Ann and Bob may both read "empty".
 //
-// `LocalReplica`, collapsed under "The lower bound", is a version of *last writer wins* in which the servers exchange their logs. Its rule
+// `LocalReplica`, shown under "The lower bound", is a version of *last writer wins* in which the servers exchange their logs. Its rule
 // 3 keeps the write with the latest timestamp.
 //
 // Without that rule it provides causal consistency, and never waits. We call it the *causal* store. A server's log lists each write after
@@ -998,11 +820,12 @@ for (String name : List.of("causal", "primary and replicas")) {
 // %% tags=["check"]
 {
     assert staleRead(cutOff) && !allAnswered(cutOff) : "section 2";
-    assert cutOff.trace().ofKind(Kind.DROP).stream().filter(e -> !e.to().name().equals("America")).map(e -> inWords(e.payload())).toList()
+    assert cutOff.trace().ofKind(Kind.DROP).stream().filter(e -> !e.to().name().equals("America")).map(e -> inWords(e.message())).toList()
             .equals(List.of("log", "forward")) : "the two lost messages";
     assert !staleRead(ownWrite()) && allAnswered(ownWrite()) : "rule 2";
+    var twoKeys = twoKeys(() -> new LocalReplica(true));
     assert allAnswered(twoKeys) && Asked.of(twoKeys.trace()).stream().allMatch(a -> a.at().plus(a.took()).toMillis() < 48) : "within d";
-    assert twoKeys.trace().ofKind(Kind.DELIVER).stream().filter(e -> inWords(e.payload()).endsWith("is empty")).count() == 2 : "two keys";
+    assert twoKeys.trace().ofKind(Kind.DELIVER).stream().filter(e -> inWords(e.message()).endsWith("is empty")).count() == 2 : "two keys";
     BiFunction<Long, Long, Boolean> fits = (bob, cleo) -> check(History.recorder().invoke("Ann", "write", 1L)
             .invoke("Bob", "read", null).ok("Bob", bob).invoke("Cleo", "read", null).ok("Cleo", cleo).ok("Ann", 1L).history(),
             linearizable(register())).passes();
