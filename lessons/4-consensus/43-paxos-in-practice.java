@@ -35,110 +35,6 @@ lesson("43-paxos-in-practice", "0.1")
 // P wants tea and has ballot 1; Q wants coffee and has ballot 2. Each step below names the acceptors that a request reaches. All of them
 // follow the rules, but one letter changes on B's disk, a fault called *bit rot*.
 
-// %% jupyter={"source_hidden": true}
-// Helper: Board runs Paxos for one value, a request at a time, and draws the acceptors as a table
-class Acceptor {
-    final String name;
-    int promised, ballot;                                    // the ballot of the vote
-    String vote;
-    Map<String, Integer> crashVector = new TreeMap<>();      // for section 9
-
-    Acceptor(String name) { this.name = name; }
-
-    Acceptor merge(Acceptor other) {
-        promised = Math.max(promised, other.promised);
-        if (other.ballot > ballot) { ballot = other.ballot; vote = other.vote; }
-        other.crashVector.forEach((who, n) -> crashVector.merge(who, n, Math::max));
-        return this;
-    }
-    Acceptor copy() { return new Acceptor(name).merge(this); }
-    int incarnation(String replica) { return crashVector.getOrDefault(replica, 0); }
-
-    @Override public String toString() {
-        var parts = new ArrayList<String>();
-        if (vote != null) parts.add(ballot + ": " + vote);
-        if (promised > ballot) parts.add("promised " + promised);
-        crashVector.forEach((who, n) -> parts.add("{" + who + ": " + n + "}"));
-        return parts.isEmpty() ? "wiped" : String.join(", ", parts);
-    }
-}
-
-abstract class StepTable implements Shown {
-    final Map<String, Acceptor> acceptors = new TreeMap<>();
-    final Set<String> chosen = new LinkedHashSet<>();
-    final Map<String, String> drawn = new TreeMap<>();
-    final List<UnaryOperator<Grid>> rows = new ArrayList<>();
-
-    void addRow(String step, String result) {
-        var cells = new ArrayList<Grid.Cell>();
-        acceptors.forEach((name, a) -> cells.add(Grid.Cell.wide(a.toString().equals(drawn.put(name, a.toString())) ? "" : a.toString())));
-        cells.add(chosen.size() > 1 ? Grid.Cell.broken("✗ " + result, "") : Grid.Cell.wide(result));
-        String numbered = rows.size() + 1 + ". " + step;
-        rows.add(grid -> grid.row(numbered, cells));
-    }
-    Grid grid() {
-        String title = chosen.isEmpty() ? "No value is chosen"
-                : (chosen.size() == 1 ? "One value is chosen: " : "Two values are chosen: ") + String.join(" and ", chosen);
-        Grid grid = Grid.of(title, "what changes on each acceptor's disk; “1: tea” is a vote for tea in ballot 1")
-                .heads("step", Stream.concat(acceptors.keySet().stream(), Stream.of("result")).toList());
-        for (var row : rows) grid = row.apply(grid);
-        return grid;
-    }
-    @Override public String text() { return grid().text(); }
-    @Override public String html() { return grid().html(); }
-}
-
-class Board extends StepTable {
-    final Map<String, Map<String, Acceptor>> promises = new TreeMap<>(), accepts = new TreeMap<>();   // replies, by proposer
-    final Map<String, String> proposed = new TreeMap<>();                                             // one value per ballot
-
-    Board(String names) {
-        for (String name : names.split(" ")) { acceptors.put(name, new Acceptor(name)); drawn.put(name, "wiped"); }
-    }
-    List<Acceptor> named(String names) { return Stream.of(names.split(" ")).map(acceptors::get).toList(); }
-    int ballot(String proposer) { return proposer.equals("P") ? 1 : 2; }
-    Acceptor merged(Collection<Acceptor> replies) { return replies.stream().reduce(new Acceptor("all"), Acceptor::merge); }
-    List<Acceptor> counted(Collection<Acceptor> replies) { return List.copyOf(replies); }
-    List<Acceptor> promisesFor(String proposer) { return counted(promises.getOrDefault(proposer, Map.of()).values()); }
-
-    Board prepare(String proposer, String reached) {
-        for (Acceptor a : named(reached)) {
-            if (ballot(proposer) < a.promised) continue;
-            a.promised = ballot(proposer);
-            promises.computeIfAbsent(proposer, _ -> new TreeMap<>()).put(a.name, a.copy());
-        }
-        var heard = promisesFor(proposer);
-        String from = heard.stream().map(a -> a.name).collect(Collectors.joining(" "));
-        return row(proposer + " prepares ballot " + ballot(proposer), heard.isEmpty() ? "refused"
-                : proposer + " counts " + from + "; hears of " + Objects.requireNonNullElse(merged(heard).vote, "no vote"));
-    }
-    Board accept(String proposer, String reached) {
-        var heard = promisesFor(proposer);
-        if (heard.size() <= acceptors.size() / 2) return row(proposer + " cannot propose", "too few promises");
-        String own = proposer.equals("P") ? "tea" : "coffee";
-        String value = proposed.computeIfAbsent(proposer, _ -> Objects.requireNonNullElse(merged(heard).vote, own));
-        var replies = accepts.computeIfAbsent(proposer, _ -> new TreeMap<>());
-        for (Acceptor a : named(reached)) {
-            if (ballot(proposer) < a.promised) continue;
-            a.promised = a.ballot = ballot(proposer);
-            a.vote = value;
-            replies.put(a.name, a.copy());
-        }
-        boolean won = counted(replies.values()).size() > acceptors.size() / 2;
-        if (won) chosen.add(value);
-        return row(proposer + " proposes " + value, won ? value + " is chosen" : "no majority");
-    }
-    Board rot(String name, String vote) { acceptors.get(name).vote = vote; return row(name + "'s disk rots", ""); }
-    Board wipe(String name) { acceptors.put(name, new Acceptor(name)); return row(name + " loses its disk", ""); }
-
-    /** Google's rule. We draw only one slot, so all that shows of the instance for another slot is its ballot. */
-    Board rejoin(String name, String others) {
-        acceptors.get(name).promised = merged(named(others)).promised;
-        return row(name + " sees " + others + " fill an earlier slot", name + " may vote again");
-    }
-    Board row(String step, String result) { addRow(step, result); return this; }
-}
-
 // %%
 var rotten = new Board("A B C")
         .prepare("P", "A B").accept("P", "A B")
@@ -260,34 +156,29 @@ class Replica extends Node<Object> {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: cell(workers, maxBatch, disk), three replicas and clients that write in a loop; speed(…), their writes per second
+// %% [markdown]
+// A `Worker` is a client that writes in a loop, and `cell` adds some to three replicas with disks.
+
+// %%
 class Worker extends Node<Object> implements ClientNode {
     int done;
-    @Override protected void start() { send(members().getFirst(), new Replica.Put("x", 1)); }
-    @Override protected void receive(NodeId master, Object response) { done++; send(master, new Replica.Put("x", done + 1)); }
+    @Override protected void start() {
+        send(members().getFirst(), new Replica.Put("x", 1));
+    }
+    @Override protected void receive(NodeId master, Object response) {
+        done++;
+        send(master, new Replica.Put("x", done + 1));
+    }
 }
 Cluster<Node<?>> cell(int workers, int maxBatch, Duration disk) {
-    return cluster(3, () -> new Replica(maxBatch)).machine(Machine.PLAIN.withDisks(1, disk, 80e6))
+    return cluster(3, () -> new Replica(maxBatch))
+            .machine(Machine.PLAIN.withDisks(1, disk, 80e6))
             .with(workers, Worker::new).latency(constant(micros(500)));
-}
-double speed(int workers, int maxBatch, Duration disk) {
-    var nodes = cell(workers, maxBatch, disk).withoutFields().run(seconds(1)).nodes();
-    return nodes.stream().mapToInt(node -> node instanceof Worker worker ? worker.done : 0).sum();
 }
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the path of one write
-var oneWrite = cell(1, 1, ms(9)).names("master", "n1", "n2", "client").run(ms(15));
-oneWrite.view().title("A write takes one round trip between replicas, and one disk delay").clients("client").role("n1 n2", "replica")
-        .role("master", "replica").row("slots in log", "log.size").row("database", "database").timers().request("Put").until("Done")
-        .label("Done", "done")
-        .label("Put", "put {key}={value}").label("Accept", "accept, slot {slot}").label("Accepted", "accepted").label("Commit", "commit")
-        .note("Put", "The client sends its update to the master, which submits it to the log.")
-        .note("Accept", "The master proposes it for slot {slot}. All replicas write it to disk at the same time.")
-        .note("Accepted", "Each replica confirms once its write has finished.")
-        .note("Commit", "A majority has accepted. Every replica applies the update to its database.")
-        .note("Done", "The master responds to the client.").diagram()
+pathOfWrite(oneWrite(cell(1, 1, ms(9))))
 
 // %% [markdown]
 // The master is there for speed; safety does not depend on having just one. Any replica may start phase 1 with a higher ballot. Its
@@ -301,6 +192,10 @@ oneWrite.view().title("A write takes one round trip between replicas, and one di
 // single slot, which is called **batching**. Each client below writes, waits for the response, and writes again.
 
 // %%
+double speed(int workers, int maxBatch, Duration disk) {      // writes per second
+    var run = cell(workers, maxBatch, disk).withoutFields().run(seconds(1));
+    return run.nodesOf(Worker.class).stream().mapToInt(worker -> worker.done).sum();
+}
 var flush = ms(9);
 knob("clients", 1, 40, n -> {
     double single = speed(n, 1, flush), batched = speed(n, n, flush);
@@ -372,10 +267,8 @@ Board attack(Board board) {
 attack(new Board("A B C D E"))
 
 // %% jupyter={"source_hidden": true}
-// The answer to the prediction: does either simple plan survive? Section 9 runs a recovery protocol that does.
-Board carriesOn() { return new Board("A B C").prepare("P", "A B").accept("P", "A B").wipe("B").prepare("Q", "B C").accept("Q", "B C"); }
-reveal(question, carriesOn().chosen.size() == 1 ? "yes, the majority remembers"
-        : attack(new Board("A B C D E")).chosen.size() == 1 ? "only if it does not vote for a while" : "only after a recovery protocol")
+// The answer to the prediction: does either simple plan survive? Section 9 runs a protocol that does.
+reveal(question, mayRejoin(attack(new Board("A B C D E"))))
 
 // %% [markdown]
 // In step 1, C promises Q to refuse ballots below 2. In step 5 it accepts ballot 1, and in step 6 Q still counts the forgotten promise.
@@ -462,32 +355,6 @@ class Leaser extends Node<Object> {
         }
         status = granted > expired ? Status.MASTER : Status.REPLICA;
     }
-}
-
-// %% jupyter={"source_hidden": true}
-// Helpers: twoMasters(run), for how many ms two nodes both answer reads; leaseChart(run)
-List<distsys.trace.Span> masters(Run<?> run) {
-    return run.spans("status").stream().filter(span -> span.is(Leaser.Status.MASTER)).toList();
-}
-long twoMasters(Run<?> run) {
-    var masters = masters(run);
-    long both = 0;
-    for (int i = 0; i < masters.size(); i++) for (int j = 0; j < i; j++) both += masters.get(i).overlap(masters.get(j)).toMillis();
-    return both;
-}
-StateTimeline leaseChart(Run<?> run) {
-    long both = twoMasters(run);
-    var chart = run.timeline().states("backs {backs}").tone("work", "master").tone("harm", "both")
-            .subtitle("whom each replica backs, and which answers reads on its own");
-    var masters = masters(run);
-    for (var span : masters) chart = chart.bar(span.node().name(), span.from(), span.to(), "master: answers reads");
-    for (int i = 0; i < masters.size(); i++) for (int j = 0; j < i; j++) {
-        Duration from = Collections.max(List.of(masters.get(i).from(), masters.get(j).from()));
-        Duration length = masters.get(i).overlap(masters.get(j));
-        if (length.isPositive()) chart = chart.bar("overlap", from, from.plus(length), "both");
-    }
-    return chart.title(both == 0 ? "At no time in this run do two masters answer reads"
-            : "For %,d ms, two masters answer reads".formatted(both));
 }
 
 // %%
@@ -665,18 +532,6 @@ class NeverRetries extends Decree {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helper: report(name, runs) counts the runs that choose two values, and those in which a proposer never learns the outcome
-String failures(List<Run<Decree>> runs, Predicate<Run<Decree>> fails) {
-    var seeds = runs.stream().filter(fails).map(Run::seed).toList();
-    return seeds.isEmpty() ? "no failure" : "%d of %d fail (first: seed %d)".formatted(seeds.size(), runs.size(), seeds.getFirst());
-}
-String report(String name, List<Run<Decree>> runs) {
-    return "%-13s safety: %-30s liveness: %s".formatted(name,
-            failures(runs, run -> run.logBook().lines().stream().map(line -> line.text()).distinct().count() > 1),
-            failures(runs, run -> run.nodes().stream().limit(2).anyMatch(proposer -> proposer != null && proposer.choice() == null)));
-}
-
 // %%
 Cluster<Decree> stormy(Supplier<Decree> server) {    // 1 s of faults, then calm
     return cluster(5, server).until(seconds(5))
@@ -731,7 +586,7 @@ class CrashVectors extends Board {
     int clock;
     CrashVectors(String names) { super(names); }
 
-    @Override Board rejoin(String name, String majority) {             // steps 1 to 3
+    @Override public Board rejoin(String name, String majority) {      // steps 1 to 3
         int incarnation = ++clock;
         for (Acceptor other : named(majority)) {
             other.crashVector.put(name, incarnation);    // RULE 2: note the crash
@@ -739,7 +594,7 @@ class CrashVectors extends Board {
         }
         return row(name + " announces its crash", name + " may vote again");
     }
-    @Override List<Acceptor> counted(Collection<Acceptor> replies) {   // step 4
+    @Override public List<Acceptor> counted(Collection<Acceptor> replies) {  // step 4
         Acceptor all = merged(replies);
         Predicate<Acceptor> old = r -> r.incarnation(r.name) < all.incarnation(r.name);
         var kept = new ArrayList<>(replies);
@@ -805,7 +660,8 @@ repaired()
     assert attack(new Board("A B C D E")).chosen.toString().equals("[tea, coffee]") : "Google's rule";
     assert repaired().chosen.toString().equals("[tea]") && repaired().proposed.get("Q").equals("tea") : repaired().proposed;
 
-    assert oneWrite.nodes().stream().limit(3).allMatch(n -> ((Replica) n).database.equals(Map.of("x", 1))) : "one write";
+    assert oneWrite(cell(1, 1, ms(9))).nodes().stream().limit(3)
+            .allMatch(n -> ((Replica) n).database.equals(Map.of("x", 1))) : "one write";
     assert Math.abs(speed(10, 1, flush) - 100) < 10 && Math.abs(speed(40, 1, flush) - 100) < 10 : speed(40, 1, flush);
     assert speed(1, 1, flush) == speed(1, 40, flush) && Math.abs(speed(100, 100, flush) - 5_000) < 500 : speed(100, 100, flush);
 
@@ -915,14 +771,11 @@ assert repaired().chosen.size() == 2 : repaired().chosen;
 
 // %% jupyter={"source_hidden": true}
 // Table: our throughput beside the report's
-String ours(int clients) { return "%.0f".formatted(speed(clients, clients, ms(9))); }
-comparison("Writes per second, with batching")
-        .row("1 client", "91", ours(1), "fitted: we chose the flush time")
-        .row("10 clients", "490", ours(10), "")
-        .row("20 clients", "640", ours(20), "our replicas have no other work")
+besideTheReport(clients -> speed(clients, clients, ms(9)))
 
 // %% tags=["check"]
 {
-    assert Math.abs(speed(1, 1, ms(9)) - 91) < 5 && Math.abs(speed(10, 10, ms(9)) - 490) < 50 && speed(20, 20, ms(9)) > 640 : ours(10);
+    assert Math.abs(speed(1, 1, ms(9)) - 91) < 5 && Math.abs(speed(10, 10, ms(9)) - 490) < 50 && speed(20, 20, ms(9)) > 640
+            : speed(10, 10, ms(9));
     assert speed(4, 4, micros(100)) > 1.5 * speed(4, 1, micros(100)) : speed(4, 4, micros(100));
 }
