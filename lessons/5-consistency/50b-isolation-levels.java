@@ -26,29 +26,8 @@ import java.util.function.Supplier;
 lesson("50b-isolation-levels", "0.1")
 
 // %% jupyter={"source_hidden": true}
-// Helper: draws each "client: step" as a box, one per millisecond, on an idle run whose timers let atStep(n) point at the nth
-StateTimeline stepByStep(String title, String subtitle, List<String> steps) {
-    String[] clients = steps.stream().map(step -> step.split(": ")[0]).distinct().sorted().toArray(String[]::new);
-    var picture = cluster(clients.length, () -> new Node<Integer>() {
-        @Override protected void start() {
-            for (int n = 1; n <= steps.size(); n++) if (steps.get(n - 1).startsWith(id().name() + ": ")) after(micros(1_000 * n - 500), n);
-        }
-        @Override protected void receive(NodeId from, Integer step) {}
-    }).names(clients).run().timeline().icon(String.join(" ", clients), "person");
-    for (int n = 1; n <= steps.size(); n++) {
-        String[] part = steps.get(n - 1).split(": ");
-        picture = picture.bar(part[0], ms(n - 1), ms(n), part[1]);
-    }
-    return picture.title(title).subtitle(subtitle).between(ms(0), ms(steps.size()))
-            .tone("work", "read", "write", "search").tone("good", "commit").tone("down", "abort");
-}
-Predicate<Event> atStep(int n) { return event -> event.time() == micros(1_000 * n - 500).toNanos(); }
-
-// %% jupyter={"source_hidden": true}
 // Drawing: a lost update
-stepByStep("Two deposits commit, but only one counts", "each box is one step of a transaction", List.of(
-        "Ann: read cash → 100", "Bob: read cash → 100", "Ann: write cash = 110", "Ann: commit", "Bob: write cash = 120", "Bob: commit"))
-        .mark(atStep(5), "wipes out Ann’s deposit").tone("harm", "write cash = 120")
+twoDeposits()
 
 // %% [markdown]
 // The database tells both that they have committed, so the balance should be 130. But Bob computed his 120 from a balance that was out of
@@ -87,10 +66,7 @@ stepByStep("Two deposits commit, but only one counts", "each box is one step of 
 
 // %% jupyter={"source_hidden": true}
 // Drawing: read skew
-stepByStep("Bob counts 110, although the bank always holds 100", "Ann moves 10 from a to b", List.of(
-        "Bob: read a → 50", "Ann: read a → 50", "Ann: read b → 50", "Ann: write a = 40", "Ann: write b = 60", "Ann: commit",
-        "Bob: read b → 60", "Bob: commit"))
-        .mark(atStep(7), "adds the new b to the old a").tone("harm", "read b → 60")
+readSkew()
 
 // %% [markdown]
 // To the database, each account is a key (in SQL, a row). Bob has seen one key from before Ann's commit and another from after it, an
@@ -217,9 +193,7 @@ grade("50-separations", MySeparations.class)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a dirty read
-stepByStep("Bob sees money that never existed", "the account holds 100, both before and after", List.of(
-        "Ann: write cash = 900", "Bob: read cash → 900", "Ann: abort", "Bob: commit"))
-        .mark(atStep(2), "Ann has not committed this").tone("harm", "read")
+dirtyRead()
 
 // %% [markdown]
 // Bob has made a **dirty read**, which the next level, **read committed**, prevents too. Either a reader is shown the last committed value,
@@ -312,61 +286,13 @@ class Database {
 // Let's replay Bob's count on it. We choose only the order of the steps, the *schedule*. The database decides what each read returns, and
 // who commits.
 
-// %% jupyter={"source_hidden": true}
-// Helper: runs a schedule and returns its history; a client's first step begins a transaction
-History play(Database db, String schedule, List<String> log) {
-    record Open(Database.Txn txn, List<Object> steps) {}
-    var recorder = History.recorder();
-    var open = new HashMap<String, Open>();
-    for (String line : schedule.lines().filter(text -> !text.isBlank()).toList()) {
-        String client = line.split(":")[0].strip();
-        for (String step : line.split(":")[1].split(",")) {
-            if (open.putIfAbsent(client, new Open(db.begin(), new ArrayList<>())) == null) recorder.invoke(client, "txn", List.of());
-            Open mine = open.get(client);
-            String[] word = step.strip().split(" +");
-            log.add(client + ": " + switch (word[0]) {
-                case "read" -> {
-                    Long value = db.read(mine.txn(), word[1]);
-                    mine.steps().add(Arrays.asList("read", word[1], value));
-                    yield "read " + word[1] + " → " + Objects.toString(value, "nothing");
-                }
-                case "write" -> {
-                    db.write(mine.txn(), word[1], Long.parseLong(word[2]));
-                    mine.steps().add(List.of("write", word[1], Long.parseLong(word[2])));
-                    yield "write " + word[1] + " = " + word[2];
-                }
-                case "commit" -> {
-                    boolean ok = db.commit(open.remove(client).txn());
-                    if (ok) recorder.ok(client, mine.steps()); else recorder.fail(client);
-                    yield ok ? "commit" : "aborted";
-                }
-                default -> throw new IllegalArgumentException("\"" + step.strip() + "\" is not a read, a write or a commit");
-            });
-        }
-    }
-    return recorder.history();
+// %%
+Driver<?> driver(Database db) {                        // calls db for each step
+    return new Driver<>(db::begin, db::read, db::write, db::commit);
 }
-History play(Database db, String schedule) { return play(db, schedule, new ArrayList<>()); }
-
-// %% jupyter={"source_hidden": true}
-// Helper: runs a schedule and draws all but its setup; points at an abort, or else at a closing read
+History play(Database db, String schedule) { return driver(db).play(schedule); }
 StateTimeline showSchedule(Database db, String schedule) {
-    var log = new ArrayList<String>();
-    Verdict verdict = Isolation.of(play(db, schedule, log)).verdict(Model.SERIALIZABLE);
-    log.removeIf(step -> step.startsWith("setup: "));
-    var state = new ArrayList<String>();
-    db.versions.forEach((key, all) -> { if (!all.isEmpty()) state.add(key + " = " + all.lastEntry().getValue()); });
-    String finding = verdict == Verdict.PASS ? "serializable" : verdict == Verdict.FAIL ? "not serializable" : "not checked";
-    int abort = IntStream.range(0, log.size()).filter(i -> log.get(i).endsWith("aborted")).findFirst().orElse(-1);
-    int read = IntStream.range(0, log.size()).filter(i -> log.get(i).contains(": read")).max().orElse(-1);
-    String outcome = abort < 0 ? "Nobody aborts" : log.get(abort).split(":")[0] + " aborts";
-    var picture = stepByStep(outcome + ", and the history is " + finding, "afterwards: " + String.join(", ", state), log);
-    if (abort >= 0) return picture.mark(atStep(abort + 1), "the database refuses to commit");
-    if (read < 0) return picture;
-    String[] word = log.get(read).split(":? ");                  // client, "read", key, "→", value
-    if (!log.subList(read + 1, log.size()).equals(List.of(word[0] + ": commit"))) return picture;   // the key may have changed since
-    boolean isNewest = word[4].equals(Objects.toString(db.read(db.begin(), word[2]), "nothing"));
-    return picture.mark(atStep(read + 1), isNewest ? "the newest value" : "not the newest value");
+    return driver(db).draw(schedule, db.versions);
 }
 
 // %%
@@ -458,8 +384,7 @@ dependencies(skew, Model.SERIALIZABLE, Model.SNAPSHOT_ISOLATION)
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from that history
-long committed = skew.operations().stream().filter(o -> o.isOk() && !o.process().equals("setup")).count();
-reveal(question, committed == 0 ? "neither" : committed == 1 ? "only the first" : "both")
+reveal(question, whoCommits(skew))
 
 // %% [markdown]
 // Both commit, and both servers are down. Rule 2 saw no conflict, because it compares only the keys that transactions *write*, and these
@@ -519,9 +444,7 @@ showSchedule(new Validating(), maintenance)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a phantom
-stepByStep("The room is booked twice", "each searches for bookings, and then inserts a new row", List.of(
-        "Ann: search → none", "Bob: search → none", "Ann: write room/ann", "Bob: write room/bob", "Ann: commit", "Bob: commit"))
-        .mark(atStep(3), "Bob’s search missed this").tone("harm", "write")
+roomBookedTwice()
 
 // %% [markdown]
 // Each search missed the other's row, so this is write skew again. Yet `Validating` would allow it: the searches found no keys, so there is
@@ -675,9 +598,7 @@ grade("50-separations", MySeparations.class)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: dirty writes, step by step
-stepByStep("Dirty writes: Bob gets the seat, and Ann gets the bill", "Ann writes 1, Bob writes 2 · after: seat=2, bill=1", List.of(
-        "ann: write seat=1", "bob: write seat=2", "bob: write bill=2", "ann: write bill=1",
-        "ann: commit", "bob: commit"))
+dirtyWrites()
 
 // %% [markdown]
 // For the graph, the checker needs the order of the versions, so we let each write append to a list. Eve's read then shows all versions of
@@ -720,9 +641,7 @@ dependencies(booking, Model.READ_UNCOMMITTED)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a non-repeatable read, step by step
-stepByStep("Non-repeatable read: Bob gets two answers for one key", "before: the seat is free · after: seat=1", List.of(
-        "bob: read seat→free", "ann: write seat=1", "ann: commit", "bob: read seat→1",
-        "bob: commit"))
+nonRepeatableRead()
 
 // %% [markdown]
 // His first read puts him before Ann (`rw`), and his second after her (`wr`). The cure is to hold the lock on *every* key read until the
@@ -802,8 +721,7 @@ modelMap(skew)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a half-visible commit, step by step
-stepByStep("Bob sees half of Ann’s commit", "Ann has already written order=1 and bill=80, each on its own server", List.of(
-        "ann: commit at order", "bob: read order→1", "bob: read bill→nothing", "ann: commit at bill"))
+halfVisibleCommit()
 
 // %%
 var halfSeen = Story.of("""
@@ -895,53 +813,18 @@ dependencies(longFork, Model.SNAPSHOT_ISOLATION, Model.MONOTONIC_ATOMIC_VIEW)
 // keys. The first column is `Database` without rules 1 and 2: it reads the latest commit and never aborts, much like PostgreSQL's read
 // committed.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: a random schedule, and a table of the levels that three databases violate
-String randomSchedule(int seed) {
-    var random = new Random(seed);
-    var left = new ArrayList<Deque<String>>();
-    for (int client = 1; client <= 3; client++) {
-        var steps = new ArrayDeque<String>();
-        for (int n = 1; n <= 4; n++) {
-            String write = "write " + (random.nextBoolean() ? "x " : "y ") + (10 * client + n);
-            for (String step : List.of("read x", "read y", write, "commit")) {
-                if (!step.equals(write) || random.nextInt(4) > 0) steps.add("c" + client + ": " + step + "\n");
-            }
-        }
-        left.add(steps);
-    }
-    var schedule = new StringBuilder();
-    while (!left.isEmpty()) {
-        schedule.append(left.get(random.nextInt(left.size())).poll());
-        left.removeIf(Deque::isEmpty);
-    }
-    return schedule.toString();
-}
-
-// %% jupyter={"source_hidden": true}
-// Helper: compared(runs, levels), how often each of three databases violates each level
-Matrix compared(int runs, Model... levels) {
-    var databases = new LinkedHashMap<String, Supplier<Database>>();
-    databases.put("no rules", () -> new Database() {
-        @Override int readTime(Txn txn) { return clock; }
-        @Override boolean mayCommit(Txn txn) { return true; }
-    });
-    databases.put("Database", Database::new);
-    databases.put("Validating", Validating::new);
-    var table = Matrix.of("In how many of " + runs + " schedules is each level violated?", "level").subtitle("a dash means not checked");
-    databases.forEach((name, db) -> {
-        var checked = IntStream.rangeClosed(1, runs).mapToObj(seed -> Isolation.of(play(db.get(), randomSchedule(seed)))).toList();
-        for (Model level : levels) {
-            var found = checked.stream().map(history -> history.verdict(level)).toList();
-            int failed = Collections.frequency(found, Verdict.FAIL);
-            if (failed > 0 || !found.contains(Verdict.UNKNOWN)) table.cell(level.title(), name, failed == 0, "" + failed);
-        }
-    });
-    return table;
+// %%
+class NoRules extends Database {
+    @Override int readTime(Txn txn) { return clock; }
+    @Override boolean mayCommit(Txn txn) { return true; }
 }
 
 // %%
-var tested = compared(30, Model.READ_COMMITTED, Model.MONOTONIC_ATOMIC_VIEW,
+var databases = new LinkedHashMap<String, Function<String, History>>();
+databases.put("no rules", schedule -> play(new NoRules(), schedule));
+databases.put("Database", schedule -> play(new Database(), schedule));
+databases.put("Validating", schedule -> play(new Validating(), schedule));
+var tested = compared(databases, 30, Model.READ_COMMITTED, Model.MONOTONIC_ATOMIC_VIEW,
         Model.CURSOR_STABILITY, Model.SNAPSHOT_ISOLATION, Model.SERIALIZABLE);
 tested
 
