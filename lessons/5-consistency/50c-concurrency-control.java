@@ -30,14 +30,7 @@ lesson("50c-concurrency-control", "0.1")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: two transfers in opposite directions
-sketch("Each server sees an ordinary queue, and neither transfer ever ends", "Ann", "A B", "Bob")
-        .icon("Ann Bob", "person")
-        .subtitle("two transfers in opposite directions")
-        .role("Ann", "from x to y").role("Bob", "from y to x").holds("A", "x: Bob waits for Ann").holds("B", "y: Ann waits for Bob")
-        .arrow("Ann", "A", "lock x", "Ann gets the lock on x.")
-        .arrow("Bob", "B", "lock y", "Bob gets the lock on y.")
-        .arrow("Ann", "B", "lock y", "Ann asks for y, and has to wait until Bob has finished.")
-        .arrow("Bob", "A", "lock x", "Bob asks for x, and has to wait until Ann has finished.")
+oppositeTransfers()
 
 // %% [markdown]
 // This is a **deadlock**: transactions wait for each other in a cycle. No message is lost, both servers are idle, and every health check
@@ -52,17 +45,7 @@ sketch("Each server sees an ordinary queue, and neither transfer ever ends", "An
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the path of one transaction
-sketch("One transaction: read, prepare, commit", "client", "A B")
-        .icon("client", "person")
-        .role("client", "buffers its writes").role("A B", "shard").holds("A", "stores x").holds("B", "stores y")
-        .arrow("client", "A", "Read x", "The client reads x “for update”: it intends to write it. The shard may make it wait.")
-        .arrow("client", "B", "Read y", "With the value of x in hand, it reads y, and computes the new values.")
-        .arrow("client", "A", "Prepare", "It sends A the new x, and asks for a vote.")
-        .arrow("client", "B", "Prepare", "At the same time, it sends B the new y.")
-        .arrow("A", "client", "Prepared", "A votes yes, and can no longer back out.")
-        .arrow("B", "client", "Prepared", "So does B. After a no (Aborted), the client would send Abort and try again.")
-        .arrow("client", "A", "Commit", "All have voted yes, so A applies its write.")
-        .arrow("client", "B", "Commit", "B does the same.")
+readPrepareCommit()
 
 // %% [markdown]
 // Two transactions **conflict** if they use the same key and at least one writes it. A shard has two chances to intervene: it can delay a
@@ -150,26 +133,20 @@ class Locking extends Store {
 }
 
 // %% [markdown]
-// The client, in the collapsed cell, follows the steps of the diagram, and retries immediately after an abort. `bank` builds two shards and
-// one client per plan. Press **Play**, and watch Bob wait for Ann.
+// The client follows the steps of the diagram, and retries immediately after an abort. Its base class picks the values to write, and keeps
+// records for our pictures.
 
-// %% jupyter={"source_hidden": true}
-// The client: it runs plans such as "update x, read y", and retries each until it commits
-class Teller extends Node<Object> implements ClientNode {
-    record Done(Txn txn, long end, List<List<Object>> steps) {}
-    final transient Iterator<String> plans;
-    final transient List<Done> done = new ArrayList<>();
-    final transient List<List<Object>> steps = new ArrayList<>();
-    final transient Map<NodeId, List<Read>> reads = new TreeMap<>();
+// %%
+class Teller extends Bookkeeper {
+    final transient Iterator<String> plans;             // such as "update x, read y"
+    final transient Map<NodeId, List<Read>> reads = new TreeMap<>();    // by shard
     transient String[] plan;
     transient Txn txn;
-    transient int votes;
-    int attempts, commits;
+    transient int step, votes;
 
     Teller(Iterator<String> plans) { this.plans = plans; }
-    long time() { return now().toNanos() / 1000; }
 
-    @Override protected void start() {
+    @Override protected void start() {                  // begins the next transaction
         txn = null;
         if (!plans.hasNext()) return;
         plan = plans.next().strip().split(" *, *");
@@ -178,69 +155,48 @@ class Teller extends Node<Object> implements ClientNode {
     @Override protected void receive(NodeId from, Object msg) {
         switch (msg) {
             case Value reply when reply.txn().equals(txn) -> {
-                steps.add(Arrays.asList("read", reply.key(), reply.value() == 0 ? null : reply.value()));
-                if (steps.size() < plan.length) read(); else reads.forEach(this::prepare);
+                noteRead(reply);
+                if (step < plan.length) read(); else reads.forEach(this::prepare);
             }
             case Prepared yes when yes.txn().equals(txn) -> {
                 votes++;
                 if (votes < reads.size()) return;
                 reads.keySet().forEach(shard -> send(shard, new Commit(txn, time())));
-                done.add(new Done(txn, time(), List.copyOf(steps)));
-                commits++;
+                noteCommit(txn);
                 start();
             }
             case Aborted no when no.txn().equals(txn) -> {
                 reads.keySet().forEach(shard -> send(shard, new Abort(txn)));
                 attempt(txn.born());
             }
-            default -> {}                              // meant for an earlier attempt
+            default -> {}                               // meant for an earlier attempt
         }
     }
     void attempt(long born) {
         txn = new Txn(id(), born, time());
-        attempts++;
-        votes = 0;
-        steps.clear();
+        step = votes = 0;
         reads.clear();
+        noteAttempt();
         read();
     }
     void read() {
-        String[] word = plan[steps.size()].split(" +");
+        String[] word = plan[step++].split(" +");
         var read = new Read(txn, word[1], word[0].equals("update"));
-        NodeId shard = members().get(Math.floorMod(read.key().hashCode(), 2));       // x is on A, y on B
-        reads.computeIfAbsent(shard, _ -> new ArrayList<>()).add(read);
-        send(shard, read);
+        reads.computeIfAbsent(shardOf(read.key()), _ -> new ArrayList<>()).add(read);
+        send(shardOf(read.key()), read);
     }
     void prepare(NodeId shard, List<Read> there) {
-        // Each attempt writes a number of its own, so that the checker can tell whose write a read has seen.
-        var writes = there.stream().filter(Read::forUpdate).distinct()
-                .map(r -> new Write(r.key(), attempts * 100L + id().index())).toList();
-        writes.forEach(write -> steps.add(List.of("write", write.key(), write.value())));
-        send(shard, new Prepare(txn, List.copyOf(there), writes));
+        send(shard, new Prepare(txn, List.copyOf(there), newValues(there)));
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: bank(scheme, plan, plan, …), a cluster (";" separates one client's transactions); outcome(run); locks(run), a picture
-Cluster<Node<?>> twoShards(Supplier<Store> scheme) {
-    return Lab.<Node<?>>cluster(2, scheme).names("A", "B").fifo().latency(constant(ms(1)));
-}
-Cluster<Node<?>> bank(Supplier<Store> scheme, String... plans) {
-    var bank = twoShards(scheme);
-    for (String plan : plans) bank = bank.with(1, () -> new Teller(List.of(plan.split(";")).iterator()));
-    return bank.names(Stream.of("A", "B", "Ann", "Bob", "Cy").limit(2 + plans.length).toArray(String[]::new));
-}
-List<Teller> tellers(Run<?> run) { return run.nodes().stream().filter(Teller.class::isInstance).map(Teller.class::cast).toList(); }
-int commits(Run<?> run) { return tellers(run).stream().mapToInt(teller -> teller.commits).sum(); }
-int attempts(Run<?> run) { return tellers(run).stream().mapToInt(teller -> teller.attempts).sum(); }
-String outcome(Run<?> run) { return "Attempts: " + attempts(run) + ", commits: " + commits(run); }
-StateTimeline locks(Run<?> run) {
-    return run.timeline().holds("served", "txn.client", "key").waits("waiting", "txn.client", "key")
-            .violation(e -> e.type().equals("Aborted"), "first timeout: abort and retry")
-            .title(outcome(run)).subtitle("the locks of both shards: x is on A, y is on B");
-}
+// %% [markdown]
+// `bank` builds two shards and one client per plan. Press **Play**, and watch Bob wait for Ann.
 
 // %%
+Cluster<Node<?>> bank(Supplier<Store> scheme, String... plans) {
+    return withTellers(twoShards(scheme), Teller::new, plans);
+}
 var queue = bank(Locking::new,
         "update x, update y",              // Ann
         "update x, update y")              // Bob
@@ -256,20 +212,10 @@ locks(queue)
 // Now Bob starts with y. We ask each shard for its **wait-for graph**, which has an arrow from each waiting transaction to each holder of a
 // conflicting lock. A deadlock is a cycle in this graph.
 
-// %% jupyter={"source_hidden": true}
-// Helper: waits(run), each shard's wait-for graph at the end of a run
-String waits(Run<?> run) {
-    var lines = new ArrayList<String>();
-    for (int i = 0; i < 2; i++) {
-        if (!(run.nodes().get(i) instanceof Store shard)) continue;
-        var arrows = shard.waiting.stream().flatMap(read -> shard.served.keySet().stream().filter(read::conflictsWith)
-                .map(lock -> read.txn().client() + " → " + lock.txn().client() + " (" + read.key() + ")")).toList();
-        lines.add(run.trace().nodes().get(i) + " sees " + (arrows.isEmpty() ? "no waiting" : String.join(", ", arrows)));
-    }
-    return String.join("; ", lines);
-}
-
 // %%
+String waits(Run<?> run) {
+    return waitForGraphs(run, Store.class, s -> s.waiting, s -> s.served.keySet());
+}
 var hung = bank(Locking::new, "update x, update y", "update y, update x")
         .run(seconds(10));
 locks(hung).withWaitGraph().subtitle(waits(hung))
@@ -280,10 +226,7 @@ locks(hung).withWaitGraph().subtitle(waits(hung))
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the messages of that run, which you can delay
-hung.touch().check("all commit", run -> commits(run) == tellers(run).size())
-        .label("Read", "lock {key}").label("Value", "{key} granted").label("Prepare", "prepare").label("Prepared", "yes")
-        .label("Commit", "commit")
-        .title("Can one delayed message change the outcome?")
+delayOneMessage(hung)
 
 // %% [markdown]
 // With the two opposite transfers, each client's second request gets no reply. Click Bob's first request and delay it by 5 ms, and both
@@ -337,13 +280,7 @@ locks(restless).between(ms(0), ms(70))
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the two transfers under wound-wait
-sketch("Wound-wait: B settles the conflict without asking A", "Ann", "A B", "Bob")
-        .icon("Ann Bob", "person")
-        .role("Ann", "older, holds x").role("Bob", "younger, holds y").holds("A", "stores x").holds("B", "stores y")
-        .arrow("Bob", "A", "Read x", "Bob is younger than the holder, so he waits.")
-        .arrow("Ann", "B", "Read y", "Ann is older than the holder, who has not yet prepared.")
-        .arrow("B", "Bob", "Aborted", "B wounds Bob and releases his lock. He will retry with his old timestamp.")
-        .arrow("B", "Ann", "Value", "Ann has both locks, and goes on to commit.")
+woundWait()
 
 // %% [markdown]
 // Here are the two transfers that deadlocked in section 3, in a recording of our solution to the exercise. Ann counts as the older one.
@@ -361,7 +298,7 @@ var wounded = cluster(2, Watched::new)
         .with(1, () -> new Teller(List.of("update x, update y").iterator()))
         .with(1, () -> new Teller(List.of("update y, update x").iterator()))
         .names("A", "B", "Ann", "Bob").fifo().latency(constant(ms(1))).run(ms(100));
-assert commits(wounded) == 2 && tellers(wounded).getLast().attempts == 2
+assert commits(wounded) == 2 && tellers(wounded).getLast().attempts() == 2
         && wounded.sent("Aborted") == 1;
 wounded.timeline().holds("locks", "txn.client", "key")
         .waits("queued", "txn.client", "key")
@@ -442,51 +379,6 @@ class Snapshots extends Optimistic {
 //
 // What is the price of not validating plain reads? Ann and Bob each check the other's account, and then withdraw from their own.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: history(run), the committed transactions of a run, for the checker; readsAndWrites(run) draws them
-History history(Run<?> run) {
-    var calls = new TreeMap<Long, List<Runnable>>();
-    var recorder = History.recorder();
-    for (Teller teller : tellers(run)) {
-        for (Teller.Done done : teller.done) {
-            String client = done.txn().client().name();
-            calls.computeIfAbsent(done.txn().start(), _ -> new ArrayList<>()).add(() -> recorder.invoke(client, "txn", done.steps()));
-            calls.computeIfAbsent(done.end(), _ -> new ArrayList<>()).add(() -> recorder.ok(client, done.steps()));
-        }
-    }
-    calls.values().forEach(atOneTime -> atOneTime.forEach(Runnable::run));
-    return recorder.history();
-}
-StateTimeline readsAndWrites(Run<?> run) {
-    boolean isSkewed = Isolation.of(history(run)).verdict(Model.SERIALIZABLE) == Verdict.FAIL;
-    var picture = run.timeline().subtitle(outcome(run)).tone("harm", "misses").tone("work", "reads").tone("good", "commits")
-            .title(commits(run) == 0 ? "No transaction commits"
-                    : isSkewed ? "No serial order explains these reads" : "These transactions are serializable");
-    var all = tellers(run).stream().flatMap(teller -> teller.done.stream()).toList();
-    for (Teller.Done done : all) {
-        String who = done.txn().client().name();
-        long at = done.txn().start();
-        var written = new ArrayList<String>();
-        for (List<Object> step : done.steps()) {
-            if (step.getFirst().equals("write")) { written.add("a new " + step.get(1)); continue; }
-            String reply = "key=\"" + step.get(1) + "\"";
-            long asked = at;
-            at = run.trace().ofKind(Kind.DELIVER).stream().filter(e -> e.to().name().equals(who) && e.payload().contains(reply))
-                    .mapToLong(e -> e.time() / 1000).filter(time -> time > asked).findFirst().orElse(asked);
-            String words = "reads the " + (step.get(2) == null ? "old " : "new ") + step.get(1);
-            for (Teller.Done other : all) {
-                boolean writesIt = other.steps().stream().anyMatch(w -> w.getFirst().equals("write") && w.get(1).equals(step.get(1)));
-                if (isSkewed && other != done && writesIt && step.get(2) == null) {
-                    words = "misses " + other.txn().client() + "'s write: " + words;
-                }
-            }
-            picture = picture.bar(who, micros(asked), micros(at), words);
-        }
-        picture = picture.bar(who, micros(at), micros(done.end()), ("commits " + String.join(" and ", written)).strip());
-    }
-    return all.isEmpty() ? picture.messages(e -> e.type().equals("Aborted") ? "aborted" : "").between(ms(0), ms(30)) : picture;
-}
-
 // %%
 var skewed = bank(Snapshots::new,          // try Optimistic::new
         "read y, update x", "read x, update y").run(seconds(1));
@@ -496,49 +388,14 @@ readsAndWrites(skewed)
 // They write different keys, so both commit, and each has missed the other's write. In a serial order, the second would have seen the
 // first one's withdrawal. This is **write skew**: a cycle of two `rw` arrows in the dependency graph. Now let's check random workloads.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: busy(scheme, …), eight clients that run transactions on three random keys; verdicts(runs), what the checker says
-String randomPlan(Random random, int keys, int updates, boolean sorted) {
-    var chosen = random.ints(0, Math.max(keys, 3)).distinct().limit(3).toArray();
-    var steps = new ArrayList<>(IntStream.range(0, 3).mapToObj(i -> (i < 3 - updates ? "read k" : "update k") + chosen[i]).toList());
-    if (sorted) steps.sort(Comparator.comparing(step -> step.split(" ")[1]));
-    return String.join(", ", steps);
-}
-Run<?> busy(Supplier<Store> scheme, boolean sorted, int keys, int updates, int millis, int seed) {
-    var bank = twoShards(scheme).latency(uniform(micros(500), micros(1500))).seed(seed).withoutFields();
-    for (int client = 0; client < 8; client++) {
-        long ownSeed = Keyed.mix(seed * 8L + client);
-        bank = bank.with(1, () -> {
-            var random = new Random(ownSeed);
-            return new Teller(Stream.generate(() -> randomPlan(random, keys, updates, sorted)).iterator());
-        });
-    }
-    return bank.run(ms(millis));
-}
-List<Isolation> judged(Supplier<Store> scheme, int runs) {
-    return IntStream.rangeClosed(1, runs).mapToObj(seed -> Isolation.of(history(busy(scheme, true, 10, 2 - seed % 2, 30, seed)))).toList();
-}
-Matrix verdicts(int runs, Model... models) {
-    var schemes = new LinkedHashMap<String, Supplier<Store>>();
-    schemes.put("no control", () -> new Store() {});
-    schemes.put("locking", Locking::new);
-    schemes.put("optimistic", Optimistic::new);
-    schemes.put("snapshots", Snapshots::new);
-    var table = Matrix.of("In how many of " + runs + " runs is each level violated?", "scheme")
-            .subtitle("8 clients, 10 keys, 2 shards; keys are read in a fixed order");
-    schemes.forEach((name, scheme) -> {
-        var histories = judged(scheme, runs);
-        for (Model model : models) {
-            var found = histories.stream().map(history -> history.verdict(model)).toList();
-            int failed = Collections.frequency(found, Verdict.FAIL);
-            if (failed > 0 || !found.contains(Verdict.UNKNOWN)) table.cell(name, model.title(), failed == 0, "" + failed);
-        }
-    });
-    return table;
-}
-
 // %%
-var checked = verdicts(3, Model.SNAPSHOT_ISOLATION, Model.SERIALIZABLE);
+var schemes = new LinkedHashMap<String, Supplier<Store>>();
+schemes.put("no control", () -> new Store() {});
+schemes.put("locking", Locking::new);
+schemes.put("optimistic", Optimistic::new);
+schemes.put("snapshots", Snapshots::new);
+var checked = verdicts(schemes, Teller::new, 3,          // runs
+        Model.SNAPSHOT_ISOLATION, Model.SERIALIZABLE);
 checked
 
 // %% [markdown]
@@ -680,28 +537,18 @@ var herd = "10 optimistic clients need 55 attempts to update one row once each. 
         + "How many do 40 need?";
 predict(herd, "", "about 100", "about 200", "about 800", "they never finish")
 
-// %% jupyter={"source_hidden": true}
-// Helpers: hotRow(scheme, clients), the attempts that it takes until all have updated x; hotRowChart(clients, …)
-int hotRow(Supplier<Store> scheme, int clients) {
-    return attempts(twoShards(scheme).with(clients, () -> new Teller(List.of("update x").iterator())).withoutFields()
-            .run(seconds(10)).orThrow());
-}
-Chart hotRowChart(int... clients) {
-    double[] ns = IntStream.of(clients).sorted().distinct().asDoubleStream().toArray();
-    return chart("Attempts until every client has updated one row").subtitle("all start together; every message takes 1 ms")
-            .x("clients, N").y("attempts")
-            .line("optimistic", ns, DoubleStream.of(ns).map(n -> hotRow(Optimistic::new, (int) n)).toArray())
-            .line("locking", ns, DoubleStream.of(ns).map(n -> hotRow(Locking::new, (int) n)).toArray())
-            .paper("N(N + 1)/2", ns, DoubleStream.of(ns).map(n -> n * (n + 1) / 2).toArray());
-}
-
 // %%
-hotRowChart(1, 5, 10, 20, 40)          // numbers of clients
+int hotRow(Supplier<Store> scheme, int clients) {
+    return attempts(twoShards(scheme)
+            .with(clients, () -> new Teller(List.of("update x").iterator()))
+            .withoutFields().run(seconds(10)).orThrow());
+}
+hotRowChart(n -> hotRow(Optimistic::new, n), n -> hotRow(Locking::new, n),
+        1, 5, 10, 20, 40)              // numbers of clients
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from a run with 40 clients
-int forForty = hotRow(Optimistic::new, 40);
-reveal(herd, forForty < 150 ? "about 100" : forForty < 500 ? "about 200" : forForty < 5000 ? "about 800" : "they never finish")
+reveal(herd, roughly(hotRow(Optimistic::new, 40)))
 
 // %% [markdown]
 // In each round all the remaining clients read the same version, and only one wins. That makes N + (N − 1) + … + 1 attempts: 820 for 40
@@ -716,21 +563,18 @@ reveal(herd, forForty < 150 ? "about 100" : forForty < 500 ? "about 200" : forFo
 // Most workloads lie between that and no conflict at all. Here eight clients run one transaction after another, each on three random keys.
 // The fewer keys there are, the higher the contention.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: rate(scheme, …), commits per second; throughput(updates, keys, …), a chart of it
-double rate(Supplier<Store> scheme, boolean sorted, int keys, int updates) {
-    return commits(busy(scheme, sorted, keys, updates, 125, 1)) * 8;
+// %%
+double rate(Supplier<Store> scheme, boolean sorted, double keys, int updates) {
+    var plans = new RandomPlans((int) keys, updates, sorted);
+    return 8 * commits(busy(scheme, Teller::new, plans, 1).run(ms(125)));  // per second
 }
-Chart throughput(int updates, int... keys) {
-    double[] ks = IntStream.of(keys).map(k -> Math.max(k, 3)).sorted().distinct().asDoubleStream().toArray();
-    BiFunction<Supplier<Store>, Boolean, double[]> rates =
-            (scheme, sorted) -> DoubleStream.of(ks).map(k -> rate(scheme, sorted, (int) k, updates)).toArray();
-    return chart("Throughput against contention").subtitle("8 clients update " + updates + " of 3 keys; one run of 125 ms per point")
-            .x("keys in the database").logX().y("commits per second").yFrom(0)
-            .line("snapshots", ks, rates.apply(Snapshots::new, false))
-            .line("optimistic", ks, rates.apply(Optimistic::new, false))
-            .line("locks in key order", ks, rates.apply(Locking::new, true))
-            .line("locks, 5–15 ms timeout", ks, rates.apply(() -> new Impatient(5, 15), false));
+Chart throughput(int updates, double... keys) {        // at least 3 keys, ascending
+    return contentionChart(updates)
+        .line("snapshots", keys, k -> rate(Snapshots::new, false, k, updates))
+        .line("optimistic", keys, k -> rate(Optimistic::new, false, k, updates))
+        .line("locks in key order", keys, k -> rate(Locking::new, true, k, updates))
+        .line("locks, 5–15 ms timeout", keys,
+                k -> rate(() -> new Impatient(5, 15), false, k, updates));
 }
 
 // %%
@@ -834,6 +678,7 @@ knob("keys updated per transaction", 0, 3,
     Event toB = calm.trace().ofKind(Kind.SEND).stream().filter(e -> e.type().equals("Commit") && e.to().index() == 1).findFirst().get();
     assert Isolation.of(history(calm.delaying(toB.seq(), ms(20)))).verdict(Model.SNAPSHOT_ISOLATION) == Verdict.PASS : "rule 4";
 
+    int forForty = hotRow(Optimistic::new, 40);
     assert hotRow(Optimistic::new, 10) == 55 && forForty == 820 && hotRow(Locking::new, 40) == 40 : forForty;
     double optimistic = rate(Optimistic::new, false, 4, 1), ordered = rate(Locking::new, true, 4, 1);
     assert optimistic < 200 && ordered < 200 && Math.abs(rate(Snapshots::new, false, 4, 1) - 300) < 15 : optimistic + ", " + ordered;
@@ -846,10 +691,16 @@ knob("keys updated per transaction", 0, 3,
 }
 
 // %% tags=["check"] without="RULE 2"
-{ assert judged(Optimistic::new, 2).stream().anyMatch(run -> run.verdict(Model.SERIALIZABLE) == Verdict.FAIL) : "no validation"; }
+{
+    var runs = judged(Optimistic::new, Teller::new, 2);
+    assert runs.stream().anyMatch(run -> run.verdict(Model.SERIALIZABLE) == Verdict.FAIL) : "no validation";
+}
 
 // %% tags=["check"] without="RULE 3"
-{ assert judged(Optimistic::new, 2).stream().anyMatch(run -> run.verdict(Model.SERIALIZABLE) == Verdict.FAIL) : "both are prepared"; }
+{
+    var runs = judged(Optimistic::new, Teller::new, 2);
+    assert runs.stream().anyMatch(run -> run.verdict(Model.SERIALIZABLE) == Verdict.FAIL) : "both are prepared";
+}
 
 // %% tags=["check"] without="RULE 4"
 {
