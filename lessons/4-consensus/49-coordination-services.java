@@ -122,35 +122,8 @@ Cluster<Node<?>> office(Supplier<Storage> storage) {
 }
 
 // %% jupyter={"source_hidden": true}
-// Drawing: one turn with the lock. Helpers: file(run), and lockStory(run), which marks the leases
-String file(Run<?> run) { return ((Storage) run.node(1)).file.strip(); }
-distsys.ClusterView lockCards(distsys.ClusterView view) {
-    return view.tiers("Ann Bob", "locks storage").clients("Ann Bob").rows("holder", "token", "file")
-            .role("locks", "lock service").role("storage", "storage server");
-}
-Object lockStory(Run<?> run) {
-    var tokens = run.node(1).getClass() == Storage.class ? "" : ", token $2";
-    var picture = run.spaceTime().without(e -> Set.of("Acquire", "Contents").contains(e.type()));
-    NodeId holder = null;
-    for (var e : run.events()) {
-        if (e.kind() != Kind.SEND) continue;
-        if (e.type().equals("Granted")) {
-            picture = picture.mark(e.seq(), (holder == null ? "" : holder + "’s lease ends; ") + e.to() + "’s lease begins");
-            holder = e.to();
-        }
-        if (e.type().equals("Rejected")) picture = picture.mark(e.seq(), "has seen a higher token");
-    }
-    return picture.saying(text -> text.replaceAll("(\\w+)\\(.*token=(\\d+)\\)", "$1" + tokens)).rows("locks", "Ann", "Bob", "storage")
-            .byStep().withoutFields().title("The file at the end: “" + file(run) + "”").subtitle("some messages are left out");
-}
-lockCards(office(Storage::new).run(seconds(3)).view()).title("The lock is in one service, the data in another")
-        .request("Acquire").until("Written").label("Granted", "Granted").label("Read", "Read").label("Contents", "Contents")
-        .note("Acquire", "A client asks for the lock. If it is taken, the client joins a queue.")
-        .note("Granted", "The service grants the lock, and starts the lease.")
-        .note("Read", "The holder reads the file. The lock service is not involved.")
-        .note("Contents", "The storage server returns the contents.")
-        .note("Write", "The holder adds its line and writes the whole file back.")
-        .note("Written", "The write is acknowledged. The lock passes on when the lease ends.").diagram()
+// Drawing: one turn with the lock
+oneTurn(office(Storage::new).run(seconds(3)))
 
 // %% [markdown]
 // The numbers show Ann's turn. When her lease ends, Bob gets his turn, and after that the file has both lines.
@@ -160,6 +133,11 @@ lockCards(office(Storage::new).run(seconds(3)).view()).title("The lock is in one
 // Now Ann's program pauses for 1.5 s between her read and her write, as it might for garbage collection.
 
 // %%
+String file(Run<?> run) { return ((Storage) run.node(1)).file.strip(); }
+Object lockStory(Run<?> run) {
+    boolean showsTokens = run.node(1).getClass() != Storage.class;
+    return leaseStory(run, file(run), showsTokens);
+}
 var paused = office(Storage::new).run(seconds(3)).pausing("Ann", ms(40), ms(1540));
 lockStory(paused)
 
@@ -224,15 +202,13 @@ lockStory(fenced)
 // A *model checker* ([lesson 00](../0-start-here/00-start-here.ipynb)) tests this by trying every order in which messages can arrive and
 // timers can fire.
 
-// %% jupyter={"source_hidden": true}
-// Helper: lockSearch(storage) checks in every state that the file has each line whose write was acknowledged
-Exploration<Node<?>> lockSearch(Supplier<Storage> storage) {
-    return explore(1, LockService::new).with(1, storage).with(2, Editor::new).names("locks", "storage", "Ann", "Bob")
-            .always("no acknowledged line is lost",
-                    s -> every(s, n -> !(n instanceof Editor e) || ((Storage) s.node(1)).file.contains(e.saved)));
-}
-
 // %%
+Exploration<Node<?>> lockSearch(Supplier<Storage> storage) {
+    return explore(1, LockService::new).with(1, storage).with(2, Editor::new)
+        .names("locks", "storage", "Ann", "Bob")
+        .always("no acknowledged line is lost", s -> every(s, n ->
+            !(n instanceof Editor e) || ((Storage) s.node(1)).file.contains(e.saved)));
+}
 lockSearch(FencedStorage::new).verdict(view -> lockCards(view))
 
 // %% [markdown]
@@ -280,10 +256,10 @@ var question = "In how many of the 61 outages did a client with an open session 
 predict(question, "", "all 61", "about half", "9 at most")
 
 // %% [markdown]
-// Let's crash the master and watch three sessions.
+// Here is our model of Chubby, in which a fail-over is a restart of the master. Each client's application reads one file every second. You
+// can skip the lines about that file until section 4.
 
-// %% jupyter={"source_hidden": true}
-// Our model of Chubby, for sections 3 and 4: the messages and the master. A fail-over is a restart.
+// %%
 interface Chubby {
     enum Status { MASTER, SAFE, JEOPARDY, EXPIRED }
     Duration LEASE = seconds(12), GRACE = seconds(45);
@@ -338,8 +314,7 @@ class ChubbyMaster extends Node<Object> implements Chubby {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Our model of Chubby: a client, whose application reads one file every second
+// %%
 class ChubbyClient extends Node<Object> implements Chubby, ClientNode {
     Status status;
     String file = "none";                            // the cached copy
@@ -384,27 +359,28 @@ class ChubbyClient extends Node<Object> implements Chubby, ClientNode {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: outage(clients, seconds) is a run in which the cell has no master for that long; expired(run) counts sessions; sessionChart(run)
-Run<Node<?>> outage(int clients, int length) {
-    return cluster(1, ChubbyMaster::new).with(clients, ChubbyClient::new).names("cell", "Ann", "Bob", "Cy").fifo()
-            .crash(0, seconds(20), seconds(20 + length)).run(seconds(Math.max(90, 35 + length)));
-}
-long expired(Run<?> run) {
-    return run.nodes().stream().filter(n -> n instanceof ChubbyClient c && c.status == Chubby.Status.EXPIRED).count();
-}
-Object sessionChart(Run<?> run) {
-    return run.timeline("status").title(expired(run) + " of " + (run.nodes().size() - 1) + " sessions expire")
-            .subtitle("the master crashes after 20 s, and a new one takes over later");
-}
+// %% [markdown]
+// Let's crash the master and watch three sessions.
 
 // %%
-knob("time without a master (s)", List.of(5, 30, 45, 51, 57),
-        length -> sessionChart(outage(3, length))).at(30)
+Run<Node<?>> outage(int clients, int length) {       // seconds without a master
+    return cluster(1, ChubbyMaster::new).with(clients, ChubbyClient::new)
+            .names("cell", "Ann", "Bob", "Cy").fifo()
+            .crash(0, seconds(20), seconds(20 + length))
+            .run(seconds(Math.max(90, 35 + length)));
+}
+long expired(Run<?> run) {
+    return run.nodesOf(ChubbyClient.class).stream()
+            .filter(client -> client.status == Chubby.Status.EXPIRED).count();
+}
+knob("time without a master (s)", List.of(5, 30, 45, 51, 57), length -> {
+    var run = outage(3, length);
+    return sessionChart(run, expired(run));
+}).at(30)
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction: can an outage of 30 s end a session?
-reveal(question, expired(outage(8, 30)) == 0 ? "9 at most" : expired(outage(8, 1)) == 0 ? "about half" : "all 61")
+reveal(question, outagesThatEndASession(length -> expired(outage(8, length))))
 
 // %% [markdown]
 // Each client enters jeopardy when its own lease ends. Move the slider to lengthen the outage. One of up to 45 s fits into the
@@ -426,31 +402,14 @@ reveal(question, expired(outage(8, 30)) == 0 ? "9 at most" : expired(outage(8, 1
 //
 // Ann and Bob both cache a file. We cut Ann off with a network *partition*, and a second later Bob writes.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: cellWithWrite(at) is a master, Ann, and Bob, who writes at that time; copies(run) draws each node's copy of the file
+// %%
 Cluster<Node<?>> cellWithWrite(Duration at) {
     class Publisher extends ChubbyClient {
         @Override protected void start() { super.start(); after(at, new Put("new")); }
     }
-    return cluster(1, ChubbyMaster::new).with(1, ChubbyClient::new).with(1, Publisher::new).names("master", "Ann", "Bob").fifo();
+    return cluster(1, ChubbyMaster::new).with(1, ChubbyClient::new)
+            .with(1, Publisher::new).names("master", "Ann", "Bob").fifo();
 }
-double staleSeconds(Run<?> run) {
-    var spans = run.orThrow().spans("file");
-    return spans.stream().filter(now -> now.node().index() == 0 && now.is("new"))
-            .flatMap(now -> spans.stream().filter(copy -> copy.is("old")).map(now::overlap))
-            .mapToDouble(d -> d.toNanos() / 1e9).max().orElse(0);
-}
-double[] sentAt(Run<?> run, String type) {
-    return run.events().stream().filter(e -> e.kind() == Kind.SEND && e.type().equals(type)).mapToDouble(e -> e.time() / 1e9).toArray();
-}
-double writeSeconds(Run<?> run) { return run.sent("Stored") == 0 ? Double.NaN : sentAt(run, "Stored")[0] - sentAt(run, "Put")[0]; }
-Object copies(Run<?> run) {
-    String write = Double.isNaN(writeSeconds(run)) ? "No write completes" : "The write takes %.2f s".formatted(writeSeconds(run));
-    String stale = staleSeconds(run) == 0 ? "no cache is ever stale" : "a cache is stale for %.3f s".formatted(staleSeconds(run));
-    return run.timeline("file").title(write + ", and " + stale);
-}
-
-// %%
 var cutOff = cellWithWrite(seconds(16)).seed(2)
         .partition(seconds(15), seconds(33), 1)      // node 1 is Ann
         .run(seconds(35));
@@ -591,21 +550,23 @@ class ZooServer extends Node<Object> implements Zoo {
     void finish() { waiting = false; send(client, new Done()); }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: ZooClient sends a list of requests without waiting; ensemble(ann, bob) sets up a search; zooCards describes its picture
+// %% [markdown]
+// A client sends all its requests without waiting. `ensemble` gives two such clients and three servers to the model checker.
+
+// %%
 class ZooClient extends Node<Object> implements Zoo, ClientNode {
     record PhoneCall() {}
     final String server;
     final List<Object> requests;
-    List<String> seen = new ArrayList<>();           // values and notifications, in order of arrival
+    List<String> seen = new ArrayList<>();           // values and notifications
     boolean phones, awaitsCall;
-    ZooClient(String server, Object... requests) { this.server = server; this.requests = List.of(requests); }
+
+    ZooClient(String server, Object... requests) {
+        this.server = server;
+        this.requests = List.of(requests);
+    }
     ZooClient thenPhone() { phones = true; return this; }
     ZooClient afterCall() { awaitsCall = true; return this; }
-    void ask() {
-        NodeId to = members().stream().filter(node -> node.name().equals(server)).findFirst().orElseThrow();
-        for (Object request : requests) send(to, request);
-    }
 
     @Override protected void start() { if (!awaitsCall) ask(); }
     @Override protected void receive(NodeId from, Object msg) {
@@ -614,19 +575,17 @@ class ZooClient extends Node<Object> implements Zoo, ClientNode {
         if (msg instanceof Data(String value)) seen.add(value);
         if (msg instanceof Changed) seen.add("changed");
     }
+    void ask() {
+        var to = members().stream().filter(n -> n.name().equals(server)).findFirst();
+        for (Object request : requests) send(to.orElseThrow(), request);
+    }
 }
 Exploration<Node<?>> ensemble(Supplier<ZooClient> ann, Supplier<ZooClient> bob) {
-    return explore(3, ZooServer::new).with(1, ann).with(1, bob).names("leader", "n1", "n2", "Ann", "Bob").fifo();
+    return explore(3, ZooServer::new).with(1, ann).with(1, bob)
+            .names("leader", "n1", "n2", "Ann", "Bob").fifo();
 }
-List<String> bobSaw(distsys.run.explore.State<Node<?>> state) { return ((ZooClient) state.nodes().getLast()).seen; }
-distsys.ClusterView zooCards(distsys.ClusterView view) {
-    return view.tiers("Ann Bob", "n1 n2", "leader").clients("Ann Bob").colour("zxid").rows("seen")
-            .label("Forward", "Forward").label("Commit", "Commit zxid {zxid}").label("GetData", "GetData {path}")
-            .label("SetData", "SetData {path}").note("SetData", "Ann asks her server to set {path} to “{value}”.")
-            .note("Forward", "The server forwards the request to the leader.")
-            .note("Commit", "The leader gives the write zxid {zxid}, and sends it to both followers.")
-            .note("Done", "The server has applied the write, and acknowledges it.").note("PhoneCall", "Ann phones Bob.")
-            .note("GetData", "Bob asks his server for {path}.").note("Data", "It answers “{value}” from its own copy.");
+List<String> bobSaw(distsys.run.explore.State<Node<?>> state) {
+    return ((ZooClient) state.nodes().getLast()).seen;
 }
 
 // %% [markdown]
@@ -968,34 +927,9 @@ real
 // server one processor and keep it busy. The three costs below are **fitted** to the paper's reads with 3 servers and its writes with 3 and
 // 13, so only the other seven points test the model.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: throughput(servers, writes, cost) is the thousands of requests per second that busy servers answer
-class BusyServer extends Node<Object> {
-    record Worked(NodeId client) {}
-    final Duration cost;
-    BusyServer(Duration cost) { this.cost = cost; }
-    @Override protected void receive(NodeId from, Object msg) {
-        if (msg instanceof Worked(NodeId client)) send(client, "done");
-        else after(Work.compute(cost), new Worked(from));
-    }
-}
-class BusyClient extends Node<Object> implements ClientNode {
-    final int targets;
-    int answered;
-    BusyClient(int targets) { this.targets = targets; }
-    @Override protected void start() { send(members().get(id().index() % targets), "request"); }
-    @Override protected void receive(NodeId from, Object msg) { answered++; start(); }
-}
-/** Work takes a hundred times its real cost, so that we need to simulate only a hundredth of the requests. */
-double throughput(double servers, boolean writes, double micros) {
-    int n = (int) servers;
-    var run = cluster(n, () -> new BusyServer(micros(Math.round(100 * micros)))).with(4 * n, () -> new BusyClient(writes ? 1 : n))
-            .latency(constant(micros(100))).withoutFields().run(seconds(1));
-    return run.nodes().stream().mapToInt(node -> node instanceof BusyClient c ? c.answered : 0).sum() / 10.0;
-}
-double[] sizes = {3, 5, 7, 9, 13}, paperReads = {87, 165, 257, 296, 460}, paperWrites = {21, 18, 14, 12, 8};
-
 // %%
+double[] sizes = {3, 5, 7, 9, 13};                             // the paper's table 1
+double[] paperReads = {87, 165, 257, 296, 460}, paperWrites = {21, 18, 14, 12, 8};
 double perRead = 34.5, perWrite = 32, perFollower = 7.7;       // in µs; fitted
 double[] reads = Arrays.stream(sizes).map(n -> throughput(n, false, perRead)).toArray();
 double[] writes = Arrays.stream(sizes)
