@@ -56,63 +56,6 @@ lesson("49u-wrap-up", "0.1")
 //
 // Now let's crash each protocol's first node, n0, while the first replies are on their way to it.
 
-// %% jupyter={"source_hidden": true}
-// Helper: outcomes(…) runs the three protocols with the same crashes, and finds the first decision of each
-int NODES = 5;
-class PromptPaxos extends Decree {       // n0 proposes first, and n1 after a timeout like Raft's
-    protected Duration pause() { return id().index() == 0 && now().isZero() ? ms(10) : random().delay(ms(150), ms(300)); }
-}
-class PromptRaft extends Raft {          // n0 stands first; the decision is the first entry to be committed
-    PromptRaft() { super(Options.PAPER.withNoOp(true)); }
-    protected void start() {
-        super.start();
-        if (id().index() == 0 && now().isZero()) after(ms(10), new Election());
-    }
-}
-record Decided(String protocol, String what, Duration at) {}
-Decided first(String protocol, Run<?> run, String field, Function<String, String> words, Duration end) {
-    var spans = run.spans(field);        // a node has decided once this field has left its initial value
-    return spans.stream().filter(span -> !span.values().equals(spans.getFirst().values()))
-            .map(span -> new Decided(protocol, words.apply(span.get(field)), span.from()))
-            .min(Comparator.comparing(Decided::at)).orElse(new Decided(protocol, "", end));
-}
-List<Decided> outcomes(boolean n0Crashes, int others, int from, int until) {
-    Duration end = ms(until + 600);
-    Function<Cluster<?>, Run<?>> run = nodes -> {
-        if (n0Crashes) nodes = nodes.crash(0, ms(from), ms(until));
-        for (int n = Math.max(1, NODES - others); n < NODES; n++) nodes = nodes.crash(n, ms(from), ms(until));
-        return nodes.latency(constant(ms(5))).run(end);
-    };
-    return List.of(
-            first("2PC", run.apply(cluster(NODES, TwoPhase::new)), "finished", v -> v.equals("true") ? "committed" : "aborted", end),
-            first("Paxos", run.apply(cluster(NODES, PromptPaxos::new)), "choice", v -> "chosen", end),
-            first("Raft", run.apply(cluster(NODES, PromptRaft::new)), "commitIndex", v -> "committed", end));
-}
-
-// %% jupyter={"source_hidden": true}
-// Drawing: a lane for each protocol, and one for the crashes
-class Lane extends Node<Object> {        // its timer keeps the run going, since a timeline stops at the last event
-    final Duration end;
-    Lane(Duration end) { this.end = end; }
-    protected void start() { after(end, "end"); }
-    protected void receive(NodeId from, Object message) {}
-}
-distsys.see.Shown compareProtocols(boolean n0Crashes, int others, int from, int until) {
-    Duration end = ms(until + 600);
-    var outcomes = outcomes(n0Crashes, others, from, until);
-    var lanes = cluster(3, () -> new Lane(end)).names("2PC", "Paxos", "Raft").run().timeline();
-    int down = (n0Crashes ? 1 : 0) + Math.clamp(others, 0, NODES - 1);
-    if (down > 0) lanes = lanes.bar("crashed", ms(from), ms(until), down + " of the five nodes");
-    for (Decided d : outcomes) {
-        lanes = lanes.bar(d.protocol(), ms(0), d.at(), "undecided");
-        if (d.at().compareTo(end) < 0) lanes = lanes.bar(d.protocol(), d.at(), end, d.what() + " at " + d.at().toMillis() + " ms");
-    }
-    var waiting = outcomes.stream().filter(d -> down > 0 && d.at().toMillis() >= until).map(Decided::protocol).toList();
-    return lanes.tone("fault", down + " of").tone("wait", "undecided").tone("good", "committed", "chosen").tone("down", "aborted")
-            .title(waiting.equals(List.of("2PC")) ? "Only two-phase commit waits for the restart" : "When does each protocol decide?")
-            .subtitle("five nodes each; a lane changes as soon as any of its nodes knows the decision").between(ms(0), end);
-}
-
 // %%
 boolean n0Crashes = true;          // the coordinator, proposer or candidate
 int others = 0;                    // how many of the other four nodes crash
@@ -147,19 +90,6 @@ compareProtocols(n0Crashes, others, crashAt, crashAt + downFor)
 // Raft recovered because the network gave a new leader time to finish. FLP says that a deterministic protocol needs such help to be sure of
 // deciding. Raft has timers and chance, which FLP's model lacks, so can it do without? Here, for a while, every request for a vote takes
 // longer than any election timeout.
-
-// %% jupyter={"source_hidden": true}
-// Drawing: the servers' roles, and the period of slow votes
-distsys.see.Shown drawElections(Cluster<Raft> servers, Duration slowUntil) {
-    var run = servers.run(slowUntil.plus(ms(600)));
-    var lanes = run.timeline().tone("wait", "election").tone("work", "leader").tone("down", "follower").tone("fault", "requests");
-    for (var span : run.spans("role", "currentTerm")) {
-        String words = span.get("role").equals("CANDIDATE") ? "election " + span.get("currentTerm") : span.get("role").toLowerCase();
-        lanes = lanes.bar(span.node().name(), span.from(), span.to(), words);
-    }
-    return lanes.bar("network", ms(0), slowUntil, "requests for votes are slow")
-            .title("Can delays alone keep Raft from electing a leader?").subtitle("no crash, no lost message");
-}
 
 // %%
 var slowUntil = ms(1_000);

@@ -1,0 +1,141 @@
+package distsys.figures;
+
+import static distsys.Lab.cluster;
+import static distsys.Lab.constant;
+import static distsys.Lab.ms;
+
+import distsys.Cluster;
+import distsys.Run;
+import distsys.algo.commit.TwoPhase;
+import distsys.algo.paxos.Decree;
+import distsys.algo.raft.Options;
+import distsys.algo.raft.Raft;
+import distsys.model.Node;
+import distsys.model.NodeId;
+import distsys.see.StateTimeline;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/** The pictures of "Wrap-up: consensus with Raft". */
+public final class ConsensusReviewFigures {
+
+    private static final int NODES = 5;
+
+    private ConsensusReviewFigures() {}
+
+    /** n0 proposes first, and n1 after a timeout like Raft's. */
+    private static final class PromptPaxos extends Decree {
+
+        @Override protected Duration pause() {
+            return id().index() == 0 && now().isZero() ? ms(10) : random().delay(ms(150), ms(300));
+        }
+    }
+
+    /** n0 stands first. The decision is the first entry to be committed. */
+    private static final class PromptRaft extends Raft {
+
+        PromptRaft() {
+            super(Options.PAPER.withNoOp(true));
+        }
+
+        @Override protected void start() {
+            super.start();
+            if (id().index() == 0 && now().isZero()) after(ms(10), new Election());
+        }
+    }
+
+    /** A protocol's first decision. Without one, {@code what} is empty. */
+    public record Decided(String protocol, String what, Duration at) {}
+
+    /** A node has decided once this field has left its initial value. */
+    private static Decided first(String protocol, Run<?> run, String field,
+                                 UnaryOperator<String> words, Duration end) {
+        var spans = run.spans(field);
+        return spans.stream().filter(span -> !span.values().equals(spans.getFirst().values()))
+                .map(span -> new Decided(protocol, words.apply(span.get(field)), span.from()))
+                .min(Comparator.comparing(Decided::at)).orElse(new Decided(protocol, "", end));
+    }
+
+    /** Runs the three protocols with the same crashes, and finds the first decision of each. */
+    public static List<Decided> outcomes(boolean n0Crashes, int others, int from, int until) {
+        Duration end = ms(until + 600);
+        Function<Cluster<?>, Run<?>> run = healthy -> {
+            Cluster<?> nodes = n0Crashes ? healthy.crash(0, ms(from), ms(until)) : healthy;
+            for (int n = Math.max(1, NODES - others); n < NODES; n++) {
+                nodes = nodes.crash(n, ms(from), ms(until));
+            }
+            return nodes.latency(constant(ms(5))).run(end);
+        };
+        return List.of(
+                first("2PC", run.apply(cluster(NODES, TwoPhase::new)), "finished",
+                        value -> value.equals("true") ? "committed" : "aborted", end),
+                first("Paxos", run.apply(cluster(NODES, PromptPaxos::new)), "choice",
+                        _ -> "chosen", end),
+                first("Raft", run.apply(cluster(NODES, PromptRaft::new)), "commitIndex",
+                        _ -> "committed", end));
+    }
+
+    /** Its timer keeps the run going, since a timeline stops at the last event. */
+    private static final class Lane extends Node<Object> {
+
+        private final Duration end;
+
+        Lane(Duration end) {
+            this.end = end;
+        }
+
+        @Override protected void start() {
+            after(end, "end");
+        }
+
+        @Override protected void receive(NodeId from, Object message) {}
+    }
+
+    /** A lane for each protocol, and one for the crashes. The times are in milliseconds. */
+    public static StateTimeline compareProtocols(boolean n0Crashes, int others, int from,
+                                                 int until) {
+        Duration end = ms(until + 600);
+        var outcomes = outcomes(n0Crashes, others, from, until);
+        var lanes = cluster(3, () -> new Lane(end)).names("2PC", "Paxos", "Raft").run().timeline();
+        int down = (n0Crashes ? 1 : 0) + Math.clamp(others, 0, NODES - 1);
+        if (down > 0) {
+            lanes = lanes.bar("crashed", ms(from), ms(until), down + " of the five nodes");
+        }
+        for (Decided decided : outcomes) {
+            lanes = lanes.bar(decided.protocol(), ms(0), decided.at(), "undecided");
+            if (decided.at().compareTo(end) >= 0) continue;
+            lanes = lanes.bar(decided.protocol(), decided.at(), end,
+                    decided.what() + " at " + decided.at().toMillis() + " ms");
+        }
+        var waiting = outcomes.stream().filter(d -> down > 0 && d.at().toMillis() >= until)
+                .map(Decided::protocol).toList();
+        return lanes.tone("fault", down + " of").tone("wait", "undecided")
+                .tone("good", "committed", "chosen").tone("down", "aborted")
+                .title(waiting.equals(List.of("2PC"))
+                        ? "Only two-phase commit waits for the restart"
+                        : "When does each protocol decide?")
+                .subtitle("five nodes each; "
+                        + "a lane changes as soon as any of its nodes knows the decision")
+                .between(ms(0), end);
+    }
+
+    /** The servers' roles, and the period of slow votes. */
+    public static StateTimeline drawElections(Cluster<Raft> servers, Duration slowUntil) {
+        var run = servers.run(slowUntil.plus(ms(600)));
+        var lanes = run.timeline().tone("wait", "election").tone("work", "leader")
+                .tone("down", "follower").tone("fault", "requests");
+        for (var span : run.spans("role", "currentTerm")) {
+            String role = span.get("role");
+            String words = role.equals("CANDIDATE") ? "election " + span.get("currentTerm")
+                    : role.toLowerCase(Locale.ROOT);
+            lanes = lanes.bar(span.node().name(), span.from(), span.to(), words);
+        }
+        return lanes.bar("network", ms(0), slowUntil, "requests for votes are slow")
+                .title("Can delays alone keep Raft from electing a leader?")
+                .subtitle("no crash, no lost message");
+    }
+}
