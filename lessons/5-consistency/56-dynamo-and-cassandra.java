@@ -9,6 +9,7 @@
 // %% tags=["setup"]
 import static distsys.Lab.*;
 import static distsys.figures.DynamoFigures.*;
+import static distsys.figures.DynamoShop.*;
 import distsys.Sketch;
 import distsys.algo.dynamo.*;
 import distsys.algo.dynamo.Server.*;
@@ -18,14 +19,7 @@ lesson("56-dynamo-and-cassandra", "0.1")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a cart forks, and is merged again
-sketch("Ann removes a book from her cart, and it comes back", "before", "phone laptop", "after")
-        .role("before", "one cart").role("phone", "through server A").role("laptop", "through server B").role("after", "merged cart")
-        .holds("before", "book").holds("phone", "empty").holds("laptop after", "book, lamp").subtitle("")
-        .follow("book", "lamp").icon("before after", "cart").partition("phone", "laptop").violation("after", "book", "The book is back")
-        .arrow("before", "phone", "remove book", "On her phone, Ann removes the book.")
-        .arrow("before", "laptop", "add lamp", "Her laptop still sees the book, and she adds a lamp there.")
-        .arrow("phone", "after", "merge", "The partition heals, and the store has two carts.")
-        .arrow("laptop", "after", "merge", "The shop takes every item that is in either.")
+bookComesBack()
 
 // %% [markdown]
 // A log puts all writes in one order, but this cart's history forks and joins again. Amazon's carts really behaved like this: an added item
@@ -47,27 +41,6 @@ sketch("Ann removes a book from her cart, and it comes back", "before", "phone l
 //
 // How many replicas should the coordinator wait for? Dynamo lets you choose. Of a key's **N** replicas, a read waits for **R** and a write
 // for **W**, counting the coordinator itself. Let's run Ann's story with R = W = 1, so that any server can answer alone.
-
-// %% jupyter={"source_hidden": true}
-// Helpers: named servers, and a client that reads and changes a cart
-int A = 0, B = 1, C = 2, PHONE = 3;               // node numbers; clients come after the servers
-Cluster<Node<?>> three(Supplier<Node<?>> server) { return cluster(3, server).names("A", "B", "C").latency(constant(ms(2))); }
-GetOk read(Client c, int server) { return (GetOk) c.call(c.node(server), new Get(1, "cart"), seconds(1)); }
-Version write(Client c, int server, Object value, Seen context) {
-    return ((PutOk) c.call(c.node(server), new Put(1, "cart", value, context), seconds(1))).version();
-}
-Set<String> items(GetOk found) {                  // the union of all versions of the cart
-    var all = new TreeSet<String>();
-    for (Version version : found.versions()) for (Object item : (List<?>) version.value()) all.add((String) item);
-    return all;
-}
-void change(Client c, int server, String how) {   // reads, then writes: "+book" adds a book, "-book" removes it
-    GetOk found = read(c, server);
-    Set<String> cart = items(found);
-    if (how.startsWith("+")) cart.add(how.substring(1)); else cart.remove(how.substring(1));
-    c.log("wrote " + write(c, server, List.copyOf(cart), found.seen()).value());
-}
-void look(Client c, int server) { c.log("sees " + items(read(c, server))); }
 
 // %%
 var cart = three(() -> new Server(3, 1, 1))        // Dynamo with N, R, W
@@ -106,34 +79,6 @@ cart.logBook()
 // Now the laptop writes through B. How does B know what it had seen? The laptop's read returned the vector `[A,1]`, and it sends that back
 // with its write, as the **context**. B copies the context and sets its own entry to its next number, which gives `[A,1][B,1]`. Here is the
 // cart's whole history; `clock()` returns a version's vector.
-
-// %% jupyter={"source_hidden": true}
-// Drawing: versionGraph(title, versions), with an arrow to each version from those that it replaces. The oldest version comes first
-boolean supersedes(Seen x, Seen y) { return !x.equals(y) && x.and(y).equals(x); }
-Sketch versionGraph(String title, Version... versions) {
-    var all = Stream.of(versions).distinct().toList();
-    Function<Version, String> name = v -> "v" + (all.indexOf(v) + 1);
-    BiPredicate<Version, Version> saw = (v, old) -> all.indexOf(old) < all.indexOf(v) && v.seen().of(old.server()) >= old.number();
-    var columns = all.stream().collect(Collectors.groupingBy(v -> all.stream().filter(old -> saw.test(v, old)).count(),
-            TreeMap::new, Collectors.mapping(name, Collectors.joining(" "))));
-    var graph = sketch(title, columns.values().toArray(String[]::new)).subtitle("each version of the cart with its vector");
-    for (Version v : all) {
-        String box = name.apply(v);
-        graph = graph.icon(box, "cart").role(box, "" + v.clock()).holds(box, "" + v.value());
-        for (Version other : all) {
-            String otherBox = name.apply(other);
-            boolean isRelated = v == other || saw.test(v, other) || saw.test(other, v);
-            if (saw.test(v, other) && all.stream().noneMatch(between -> saw.test(v, between) && saw.test(between, other))) {
-                graph = graph.arrow(otherBox, box, "through " + v.server(), box + " was made from " + otherBox + ", and replaces it.");
-            } else if (!isRelated && supersedes(other.clock(), v.clock())) {
-                graph = graph.violation(box, "Discarded, because " + other.clock() + " supersedes " + v.clock());
-            } else if (!isRelated && !supersedes(v.clock(), other.clock())) {
-                graph = graph.mark(box, "Concurrent with " + otherBox + ": keep both");
-            }
-        }
-    }
-    return graph.follow("book", "lamp", "tea");
-}
 
 // %%
 // value, coordinator, its number for this write, context
@@ -265,39 +210,6 @@ grade("56-versions", MyVersions.class)
 // it are the replicas, and the others can act as substitutes when a replica is unreachable. Move the key with the slider, and watch the
 // roles change.
 
-// %% jupyter={"source_hidden": true}
-// Drawing: ring(key), five servers on the ring and the preference list of a key at this position
-double across(double at, double radius) { return radius * Math.sin(at * Math.PI / 50); }
-double up(double at, double radius) { return radius * Math.cos(at * Math.PI / 50); }
-void stroke(Chart drawing, String name, double from, double fromRadius, double to, double toRadius) {      // an arc, or a spoke
-    double[] xs = new double[101], ys = new double[101];
-    for (int i = 0; i <= 100; i++) {
-        double at = from + (to - from) * i / 100, radius = fromRadius + (toRadius - fromRadius) * i / 100;
-        xs[i] = across(at, radius);
-        ys[i] = up(at, radius);
-    }
-    drawing.line(name, xs, ys);
-}
-Chart ring(int key) {
-    var position = new TreeMap<>(Map.of("A", 18, "B", 36, "C", 56, "D", 74, "E", 92));
-    ToIntFunction<String> walk = server -> Math.floorMod(position.get(server) - key, 100);
-    var list = position.keySet().stream().sorted(Comparator.comparingInt(walk)).toList();
-    int end = key + walk.applyAsInt(list.get(2));
-    var drawing = chart("A key at " + key + " is stored on the next three servers: " + String.join(", ", list.subList(0, 3))).withoutAxes()
-            .subtitle("0 is at the top of the ring; the whole preference list is " + String.join(", ", list));
-    stroke(drawing, "ring", 0, 1, 100, 1);
-    stroke(drawing, "walk", key, 1, key, 0.82);
-    stroke(drawing, "walk", key, 0.82, end, 0.82);
-    for (double barb : new double[] {0.75, 0.89}) stroke(drawing, "walk", end - 2.5, barb, end, 0.82);
-    for (String server : list) {
-        int at = position.get(server), rank = list.indexOf(server) + 1;
-        drawing.points("ring", new double[] {across(at, 1)}, new double[] {up(at, 1)})
-                .label(across(at, 1.65), up(at, 1.22), server + " at " + at + ": " + (rank <= 3 ? "replica " + rank : "substitute"));
-    }
-    return drawing.points("walk", new double[] {across(key, 1)}, new double[] {up(key, 1)})
-            .label(across(key, 0.45), up(key, 0.6), "key at " + key);
-}
-
 // %%
 knob("position of the key", 0, 99, key -> ring(key)).at(7)
 
@@ -316,29 +228,8 @@ knob("position of the key", 0, 99, key -> ring(key)).at(7)
 // the first W replicas, and his read hears only from the last R. Here are these two groups for W = 2 and R = 1.
 
 // %% jupyter={"source_hidden": true}
-// Drawing: worstCase(n, r, w), a write to the first W of N replicas, and then a read from the last R
-Sketch worstCase(int n, int r, int w) {
-    String setting = "N = %d, R = %d, W = %d".formatted(n, r, w);
-    if (n > 6 || Math.min(r, w) < 1 || Math.max(r, w) > n) {
-        return sketch("Choose N up to 6, and R and W from 1 to N", "Ann", "Bob").icon("Ann Bob", "person").subtitle(setting);
-    }
-    var replicas = Stream.of("A", "B", "C", "D", "E", "F").limit(n).toList();
-    var written = replicas.stream().limit(w).toList();
-    var asked = replicas.reversed().stream().limit(r).toList().reversed();
-    var both = asked.stream().filter(written::contains).toList();
-    var drawing = sketch(both.isEmpty() ? "R + W ≤ N: the read can miss the write" : "R + W > N: the read must meet the write",
-            "Ann", String.join(" ", replicas), "Bob").icon("Ann Bob", "person").follow("book").subtitle(setting);
-    for (String replica : replicas) drawing = drawing.holds(replica, written.contains(replica) ? "book" : "empty");
-    for (String replica : written) drawing = drawing.arrow("Ann", replica, "write book", replica + " stores Ann's write.");
-    for (String replica : asked) {
-        drawing = drawing.arrow(replica, "Bob", both.contains(replica) ? "book" : "empty", "Bob's read hears from " + replica + ".");
-    }
-    if (both.isEmpty()) return drawing.holds("Bob", "empty").violation("Bob", "Stale: no replica is in both groups");
-    return drawing.holds("Bob", "book").mark("book", both.getFirst() + " is in both groups");
-}
-
-// %%
-worstCase(3, 1, 2)                                 // N, R, W
+// Drawing: the worst case for N = 3, R = 1 and W = 2
+worstCase(3, 1, 2)
 
 // %% [markdown]
 // Ann's write was acknowledged without C, and C is the only replica that Bob hears from, so his read is stale. Now let him wait for one
@@ -374,14 +265,7 @@ worstCase(replicas, toRead, toWrite)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a write goes to substitutes, and a read misses it
-sketch("Ann's write is acknowledged and R + W > N, yet Bob misses the book", "A", "D E", "B C", "Bob")
-        .icon("Bob", "person")
-        .subtitle("N = 3, R = 2, W = 2").role("A B C", "replica").role("D E", "substitute").partition("D E", "B C")
-        .holds("A D E", "book").holds("B C Bob", "empty").follow("book").violation("Bob", "Stale read")
-        .arrow("A", "D", "book, for B", "A stores Ann's write, but cannot reach B, so it turns to D.")
-        .arrow("A", "E", "book, for C", "E stands in for C. Either reply completes the write.")
-        .arrow("B", "Bob", "empty", "Bob's read hears from B.")
-        .arrow("C", "Bob", "empty", "It also hears from C, and two replies are enough.")
+sloppyQuorum()
 
 // %% [markdown]
 // The book is on three servers, but Bob hears from two others, so no server is in both groups. Our overlap argument assumed that the write
@@ -478,15 +362,7 @@ distsys.problems.Problems.named("siblings", 56)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: Dynamo's parts
-sketch("No leader: the server that receives a request coordinates it", "app", "A", "B C D E")
-        .subtitle("five equal servers; A, B and C store Ann's cart, and for other keys the roles differ")
-        .role("app", "cart service").role("A", "coordinator, replica").role("B C", "replica").role("D E", "substitute")
-        .holds("app", "merges conflicts").holds("A B C", "Ann's cart").holds("D E", "other keys")
-        .arrow("app", "A", "get or put", "The application sends its request to one of the key's replicas, which becomes the coordinator.")
-        .arrow("A", "B", "request", "The coordinator passes it to the second replica.")
-        .arrow("A", "C", "request", "At the same time, it passes it to the third.")
-        .arrow("B", "A", "reply", "The faster one replies.")
-        .arrow("A", "app", "response", "Two of three replicas have done the work, so the coordinator responds without waiting for C.")
+partsOfDynamo()
 
 // %% [markdown]
 // Let's follow one write with (3, 2, 2). Ann has read her cart and changed it, and its key hashes to 7, as in section 4.
@@ -528,21 +404,6 @@ figure.logBook()
 // ### Every R and W in one run
 //
 // Section 5 drew the worst case. In this run, only C misses a write, and Ann then reads through C.
-
-// %% jupyter={"source_hidden": true}
-// Helper: quorumTable(experiment), what Ann gets for each R and W
-String outcome(Run<?> run) {
-    if (run.sent("PutOk") == 0) return "write not acknowledged";
-    if (run.sent("GetOk") == 0) return "read not answered";
-    return run.logBook().text().contains("sees []") ? "STALE: empty cart" : "sees her write";
-}
-Grid quorumTable(BiFunction<Integer, Integer, Run<?>> experiment) {
-    var table = Grid.of("Does Ann's read find her write?", "one run for each setting").heads("", List.of("R = 1", "R = 2", "R = 3"));
-    for (int w : List.of(1, 2, 3)) {
-        table = table.row("W = " + w, Stream.of(1, 2, 3).map(r -> Grid.Cell.of(outcome(experiment.apply(r, w)))).toList());
-    }
-    return table;
-}
 
 // %%
 Run<?> readAfterWrite(int r, int w) {
@@ -650,28 +511,6 @@ class Coordinator extends Replica {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Drawings: cards(run) shows what each server holds; messages(run) shows the messages that matter, in a few words
-int BOB = 6;                                      // after five servers and Ann
-Cluster<Node<?>> five(Supplier<Node<?>> server) { return cluster(5, server).names("A", "B", "C", "D", "E").latency(constant(ms(2))); }
-ClusterView cards(Run<?> run) {
-    return run.view().rows().row("cart", "{versions.last.value}").timers().follow("book")
-            .label("Put", "Put {value}").label("Store", "Store").label("Stored", "Stored").label("PutOk", "PutOk")
-            .label("Get", "Get").label("Fetch", "Fetch").label("Fetched", "Fetched").label("GetOk", "GetOk");
-}
-String briefly(String message) {
-    String type = Event.typeOf(message), hint = message.replaceAll(".*hint=(\\w+).*", "$1");
-    if (type.equals("Hinted")) return "Hinted for " + hint;
-    if (!type.equals("Fetched") && !type.equals("GetOk")) return type;
-    if (message.contains("versions=[]")) return type + ": nothing";
-    return type + (": " + message.replaceAll(".*value=\\[(.*?)].*", "$1").replace("\"", ""));
-}
-SpaceTime messages(Run<?> run) {
-    return run.spaceTime().without(e -> Set.of("Wake", "Timeout", "HandoffTimer", "Fetch", "Stored", "HandoffOk").contains(e.type()))
-            .saying(message -> briefly(message)).withoutFields().byStep().follow("book");
-}
-void put(Client c, int server, String item) { write(c, server, List.of(item), Seen.NONE); c.log("write acknowledged"); }
-
 // %% [markdown]
 // Here is one write with (3, 2, 2). C is far away from the others. Press **Play** to follow it.
 
@@ -714,55 +553,18 @@ unsplit.touch().hide("Wake", "Stored", "Fetch", "Fetched")
 // one read has returned a new value, no later read returns the old one. But our overlap argument covered only writes that have been
 // *acknowledged*. So let's delay the two `Store` messages of Ann's write, and have Bob read twice in the meantime.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: slowStores(run, ms) delays the first write's Store messages; whatBobSaw(run) is a title
-Run<Node<?>> slowStores(Run<Node<?>> run, int delay) {
-    var stores = run.trace().ofKind(Kind.SEND).stream().filter(e -> e.type().equals("Store")).limit(2).toList();
-    for (Event store : stores) run = run.delaying(store.seq(), ms(delay));
-    return run;
-}
-String whatBobSaw(Run<?> run) {
-    var seen = run.logBook().lines().stream().filter(line -> line.node().equals("Bob"))
-            .map(line -> line.text().replace("sees ", "").replace("[]", "nothing").replaceAll("[\\[\\]]", "")).toList();
-    return seen.isEmpty() ? "Bob gets no response" : "Bob reads: " + String.join(", then ", seen);
-}
-
-// %% jupyter={"source_hidden": true}
-// Drawing: whoHadWhat(run), when each replica has the write, and which replies each of Bob's reads counts
-Timeline.Bar bar(String who, String words, long from, long to) {
-    return new Timeline.Bar(who, words, from, to, from / 1_000_000 + " ms", to / 1_000_000 + " ms", false);
-}
-Timeline whoHadWhat(Run<Node<?>> run) {
-    var arrivals = run.trace().ofKind(Kind.DELIVER);
-    long end = arrivals.getLast().time() + 10_000_000;
-    Function<String, Stream<Event>> at = name -> arrivals.stream().filter(e -> e.node().name().equals(name));
-    var bars = new ArrayList<Timeline.Bar>();
-    bars.add(bar("Ann", "writes the book", 0, at.apply("Ann").map(Event::time).findFirst().orElse(Timeline.OPEN)));
-    for (String name : List.of("A", "B", "C")) {
-        long got = at.apply(name).filter(e -> Set.of("Put", "Store").contains(e.type())).map(Event::time).findFirst().orElse(end);
-        if (at.apply(name).noneMatch(e -> e.type().equals("Put"))) bars.add(bar(name, "has nothing yet", 0, got));
-        if (got < end) bars.add(bar(name, "has the book", got + 1, end));
-    }
-    var gets = run.trace().ofKind(Kind.SEND).stream().filter(e -> e.type().equals("Get")).iterator();
-    var earlier = new TreeMap<NodeId, Integer>();
-    for (Event response : at.apply("Bob").filter(e -> e.type().equals("GetOk")).toList()) {
-        var server = (Coordinator) run.node(response.from().index());
-        var req = server.requests.stream().filter(q -> q.written == null).toList().get(earlier.merge(response.from(), 1, Integer::sum) - 1);
-        String counted = req.replies.entrySet().stream().limit(server.r)
-                .map(e -> e.getKey().name() + (e.getValue().isEmpty() ? ": nothing" : ": book")).collect(Collectors.joining(", "));
-        bars.add(bar("Bob", counted + (counted.contains("book") ? " → book" : " → nothing"), gets.next().time() + 1, response.time()));
-    }
-    return Timeline.of(whatBobSaw(run), "each of Bob's bars is one read, labelled with the replies that it counted and its result", bars)
-            .key("a state, or an operation");
-}
-
 // %%
+List<Replies> readsAt(Node<?> node) {              // the replies to each of its reads
+    var server = (Coordinator) node;
+    return server.requests.stream().filter(req -> req.written == null)
+            .map(req -> new Replies(req.replies, server.r)).toList();
+}
 int storeDelay = 40;                               // ms
 var racing = slowStores(three(() -> new Coordinator(3, 2, 2)).distance(ms(1), A)
         .client("Ann", c -> put(c, A, "book"))
         .client("Bob", c -> { c.pause(ms(5)); look(c, A); look(c, B); })
         .run(ms(100)), storeDelay);
-whoHadWhat(racing)
+whoHadWhat(racing, server -> readsAt(server))
 
 // %% [markdown]
 // During both reads, only A has the book. Bob's first read counts A and B, and returns the book. His second counts B and C, because A's
@@ -946,25 +748,6 @@ messages(repaired).title("What does a read do for a replica that missed a write?
 // A server keeps one tree for each range of the ring that it stores, so that it can compare it with the other replicas of that range. Let's
 // count the bytes for 10,000 keys, in a tree with 16 children per parent and 256 leaves (lesson 30 builds it).
 
-// %% jupyter={"source_hidden": true}
-// Helper: compared(differ), the bytes needed to find the keys that differ: 8 per hash, 24 per key with its version
-import distsys.algo.gossip.Item;
-import distsys.algo.gossip.Merkle;
-long compared(int differ) {
-    var mine = new TreeMap<String, Item>();
-    for (int key = 0; key < 10_000; key++) mine.put("key " + key, new Item("", 1, NodeId.of(0)));
-    var theirs = new TreeMap<>(mine);
-    for (int i = 0; i < differ; i++) theirs.put("key " + i * (10_000 / differ), new Item("", 2, NodeId.of(0)));
-    Merkle a = new Merkle(mine), b = new Merkle(theirs);
-    long bytes = 8 + (differ > 0 ? 16 * 8 : 0);
-    for (int part = 0; part < 16; part++) {
-        if (a.hash(1, part) == b.hash(1, part)) continue;
-        bytes += 16 * 8;
-        for (int leaf = 16 * part; leaf < 16 * part + 16; leaf++) if (a.hash(2, leaf) != b.hash(2, leaf)) bytes += 24 * 10_000 / 256;
-    }
-    return bytes;
-}
-
 // %%
 for (int differ : new int[] {0, 1, 10, 100, 1_000}) {
     System.out.printf("differing keys: %,5d   tree: %,7d bytes   list: 240,000%n",
@@ -999,24 +782,14 @@ for (int differ : new int[] {0, 1, 10, 100, 1_000}) {
 // How much slower do larger R and W make a request? In this experiment two clients keep reading and updating the cart, and one message in
 // fifty takes ten times as long as usual.
 
-// %% jupyter={"source_hidden": true}
-// Helper: measure(r, w, seconds), the latencies and stale reads of two busy clients
-record Measured(String setting, double[] reads, double[] writes, long stale) {
-    public String toString() {
-        if (reads.length == 0 || writes.length == 0) return setting + ": requests do not complete";
-        return "%s: %4.1f%% of reads are stale; mean read %4.1f ms, mean write %4.1f ms".formatted(setting, 100.0 * stale / reads.length,
-                Arrays.stream(reads).average().getAsDouble(), Arrays.stream(writes).average().getAsDouble());
-    }
-}
+// %%
 Measured measure(int r, int w, int seconds) {
-    var network = distsys.run.Distribution.mixture(0.98, exponential(ms(1), ms(4)), exponential(ms(10), ms(40)));
-    var run = three(() -> new Coordinator(3, r, w)).with(2, () -> new Shopper(3, "cart"))
+    var network = distsys.run.Distribution.mixture(
+            0.98, exponential(ms(1), ms(4)), exponential(ms(10), ms(40)));
+    var run = three(() -> new Coordinator(3, r, w))
+            .with(2, () -> new Shopper(3, "cart"))
             .latency(network).withoutFields().run(seconds(seconds));
-    var clients = List.of((Shopper) run.node(3), (Shopper) run.node(4));
-    return new Measured("(3, " + r + ", " + w + ")",
-            clients.stream().flatMap(s -> s.reads().stream()).mapToDouble(x -> x.took().toNanos() / 1e6).toArray(),
-            clients.stream().flatMap(s -> s.writes().stream()).mapToDouble(x -> x.took().toNanos() / 1e6).toArray(),
-            Shopper.stale(clients));
+    return Measured.of("(3, " + r + ", " + w + ")", run.nodesOf(Shopper.class));
 }
 
 // %%
@@ -1064,57 +837,13 @@ var question = "What creates more versions of a cart: unreachable servers, "
         + "or clients that change one cart at the same time?";
 predict(question, "", "servers", "clients", "about the same")
 
-// %% jupyter={"source_hidden": true}
-// Helper: a client that keeps reading and writing through one server, and counts reads that return siblings
-class Updater extends Node<Object> {
-    record Next() {}
-    final int server, pause;
-    int reads, conflicts;
-    Updater(int server, int pause) { this.server = server; this.pause = pause; }
-    @Override protected void start() { after(random().exponential(ms(pause)), new Next()); }
-    @Override protected void receive(NodeId from, Object msg) {
-        if (msg instanceof Next) {
-            send(members().get(server), new Get(0, "cart"));
-            after(seconds(1), new Next());        // to try again if there is no response
-        } else if (msg instanceof GetOk found) {
-            reads++;
-            if (found.versions().size() > 1) conflicts++;
-            send(from, new Put(0, "cart", reads, found.seen()));
-        } else start();
-    }
-}
-
-// %% jupyter={"source_hidden": true}
-// Helpers: the percentage of reads that return siblings, and a chart of it
-double conflicts(int pause, int cutSeconds) {
-    var shop = five(() -> new Dynamo(3, 2, 2)).with(1, () -> new Updater(A, pause)).with(1, () -> new Updater(B, pause));
-    int length = Math.max(90, pause / 2);         // seconds: enough for about 1,000 reads
-    for (int t = 0; t < length && cutSeconds > 0; t += 30) {
-        shop = shop.partition(seconds(t), seconds(t + Math.min(cutSeconds, 29)), 0, 3, 5);      // A, D and the first client
-    }
-    var run = shop.latency(exponential(ms(1), ms(4))).withoutFields().run(seconds(length));
-    Updater one = (Updater) run.node(5), two = (Updater) run.node(6);
-    return Math.round(1000.0 * (one.conflicts + two.conflicts) / (one.reads + two.reads)) / 10.0;
-}
-Chart conflictChart(int cutSeconds, int... pauses) {
-    String[] names = Arrays.stream(pauses).mapToObj(pause -> pause + " ms").toArray(String[]::new);
-    return chart("How many reads return siblings?").subtitle("two clients, one cart, (3, 2, 2); about 1,000 reads per bar")
-            .x("a client's mean pause between updates").y("reads with siblings (%)")
-            .bars("healthy network", names, Arrays.stream(pauses).mapToDouble(pause -> conflicts(pause, 0)).toArray())
-            .bars("with partitions", names, Arrays.stream(pauses).mapToDouble(pause -> conflicts(pause, cutSeconds)).toArray());
-}
-String mainCause(int pause, int cutSeconds) {
-    double clients = conflicts(pause, 0), servers = conflicts(pause, cutSeconds) - clients;
-    return clients > 1.5 * servers ? "clients" : servers > 1.5 * clients ? "servers" : "about the same";
-}
-
 // %%
 int cutSeconds = 5;                                // in every 30 s
-conflictChart(cutSeconds, 100, 5_000)              // the clients' pauses, in ms
+conflictChart(Dynamo::new, cutSeconds, 100, 5_000) // the clients' pauses, in ms
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from the first pair of bars
-reveal(question, mainCause(100, 5))
+reveal(question, mainCause(Dynamo::new, 100, 5))
 
 // %% [markdown]
 // Siblings arise when two clients write without either having seen the other's write. On a healthy network, that takes two updates within
@@ -1139,18 +868,6 @@ reveal(question, mainCause(100, 5))
 // **There are no siblings.** Each write to a column carries a timestamp, and the highest one wins: *last writer wins*. The application
 // never has to merge, but one of two concurrent writes is silently discarded. Worse, "last" depends on clocks. Here Ann writes 1, waits for
 // the acknowledgement, and writes 2 through a server with a different clock.
-
-// %% jupyter={"source_hidden": true}
-// Helpers: one read or write of x, in a store in which the last writer wins
-import distsys.algo.store.Answer;
-import distsys.algo.store.Ask;
-import distsys.algo.store.LastWriter;
-import distsys.algo.store.Step;
-long FIRST = 1, SECOND = 2;
-Answer tell(Client c, int server, Step step) { return (Answer) c.call(c.node(server), new Ask(1, List.of(step)), seconds(1)); }
-void setX(Client c, int server, long value) { tell(c, server, Step.write("x", value)); }
-Object getX(Client c, int server) { return tell(c, server, Step.read("x")).steps().getFirst().value(); }
-Cluster<LastWriter> twoClocks(int skew) { return cluster(2, () -> new LastWriter(2)).skew(ms(skew)).until(seconds(1)); }
 
 // %%
 int skew = 50;                                     // ms by which clocks may differ
@@ -1377,7 +1094,7 @@ real.stop();
     assert p99.applyAsDouble(settings.get(2).reads()) > p99.applyAsDouble(settings.get(1).reads()) : "the tail";
     assert mean.applyAsDouble(settings.get(3).writes()) > 2 * mean.applyAsDouble(settings.get(0).writes()) : "writers pay";
     assert whatBobSaw(racing).equals("Bob reads: book, then nothing") : whatBobSaw(racing);
-    String counted = whoHadWhat(racing).text();
+    String counted = whoHadWhat(racing, server -> readsAt(server)).text();
     assert counted.contains("A: book, B: nothing") && counted.contains("B: nothing, C: nothing") : counted;
     assert said.apply(strict).contains("no response") : "a strict quorum";
 
@@ -1391,11 +1108,11 @@ real.stop();
     assert ((Dynamo) missed(2000).node(C)).versions.isEmpty() : "no read, no repair";
     assert compared(1) < 2_000 && compared(1_000) > 200_000 : "Merkle";
 
-    double busy = conflicts(100, 0);
-    assert busy > 10 && conflicts(100, 5) < busy : "busy clients";
-    assert mainCause(5_000, 5).equals("servers") : "slow clients";
+    double busy = conflicts(Dynamo::new, 100, 0);
+    assert busy > 10 && conflicts(Dynamo::new, 100, 5) < busy : "busy clients";
+    assert mainCause(Dynamo::new, 5_000, 5).equals("servers") : "slow clients";
     var alone = three(() -> new Dynamo(3, 2, 2)).with(1, () -> new Updater(A, 100)).withoutFields().run(seconds(10));
-    assert alone.node(3) instanceof Updater u && u.reads > 50 && u.conflicts == 0 : "one client";
+    assert alone.node(3) instanceof Updater u && u.reads() > 50 && u.conflicts() == 0 : "one client";
     assert late.hits() > 50 && late.hits() < 85 : late;
     assert said.apply(timedOut).contains("write timeout") && said.apply(timedOut).contains("sees [book]") : said.apply(timedOut);
     assert Math.round(8 * Math.log(10)) == 18;
