@@ -77,69 +77,6 @@ class Eager extends AtomicServer {
     @Override protected void complete(int transaction, NodeId server) {}
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: a Payer commits a transfer from Ann to Bob; the Clerk reads Ann's balance, then Bob's
-class Payer extends Node<Object> implements ClientNode {
-    final int server, number, euros;
-    Payer(int server, int number, int euros) { this.server = server; this.number = number; this.euros = euros; }
-    @Override protected void start() { put("Ann", 100 - euros); put("Bob", 100 + euros); }
-    void put(String key, int value) {
-        send(members().get(server), new AtomicServer.Put(new Write(number, key, value, List.of("Ann", "Bob"))));
-    }
-    @Override protected void receive(NodeId from, Object message) {}
-}
-class Clerk extends Node<Object> implements ClientNode {
-    record Begin() {}
-    final int annAt, bobAt;
-    Integer ann, total;
-    Clerk(int annAt, int bobAt) { this.annAt = annAt; this.bobAt = bobAt; }
-    @Override protected void start() { after(ms(50), new Begin()); }
-    @Override protected void receive(NodeId from, Object message) {
-        if (message instanceof AtomicServer.Holds(String key, Write write)) {
-            int balance = write == null ? 100 : write.value();
-            if (key.equals("Bob")) { total = ann + balance; return; }
-            ann = balance;
-            send(members().get(bobAt), new AtomicServer.Read("Bob", write == null ? 0 : write.transaction()));
-        } else send(members().get(annAt), new AtomicServer.Read("Ann", 0));
-    }
-}
-
-// %% jupyter={"source_hidden": true}
-// Helpers: audit(server, slow, annAt, bobAt) runs the transfer and the clerk; bars(run) draws that
-int EUROPE = 0, AMERICA = 1;
-Cluster<Node<?>> bank(Supplier<AtomicServer> server) {
-    return cluster(2, server).with(1, () -> new Payer(EUROPE, 1, 30)).latency(constant(ms(10)))
-            .fault(new Fault.Late(ms(0), ms(1), "Put", ms(15)));
-}
-Run<Node<?>> delayed(Run<Node<?>> run, String message) {     // the last such message from Europe to America
-    return run.trace().ofKind(Kind.SEND).reversed().stream()
-            .filter(e -> e.from().index() == EUROPE && e.to().index() == AMERICA && e.payload().startsWith(message))
-            .findFirst().map(e -> run.delaying(e.seq(), ms(75))).orElse(run);
-}
-Run<Node<?>> audit(Supplier<AtomicServer> server, String slow, int annAt, int bobAt) {
-    return delayed(bank(server).with(1, () -> new Clerk(annAt, bobAt)).names("Europe", "America", "Ann", "clerk").run(), slow);
-}
-distsys.see.StateTimeline balances(Run<?> run) {
-    return run.timeline().states("Ann {shown.Ann.value}, Bob {shown.Bob.value} | Ann {shown.Ann.value}, Bob 100"
-                    + " | Ann 100, Bob {shown.Bob.value} | {shown.size?Ann 100, Bob 100}")
-            .tone("good", "Ann 70, Bob 130", "total 200").tone("harm", "Ann 70, Bob 100", "total 170")
-            .subtitle("each server's bar: the balances that it shows").between(ms(0), ms(150));
-}
-String label(Event e) {
-    var m = e.message();
-    return switch (e.type()) {
-        case "Copy" -> m.part("write").text("key") + " = " + m.part("write").text("value");
-        case "Holds" -> e.from() + ": " + m.text("key") + " " + (e.payload().contains("null") ? "100" : m.part("write").text("value"));
-        case "Complete" -> "complete " + m.text("transaction");
-        default -> "";
-    };
-}
-Integer total(Node<?> clerk) { return ((Clerk) clerk).total; }
-distsys.see.StateTimeline bars(Run<Node<?>> run) {
-    return balances(run).states("total {total}").messages(e -> label(e)).rows("Europe", "America", "clerk")
-            .tone("work", "Europe:", "America:", "at least").title("The clerk counts " + total(run.node(3)) + " euros");
-}
-
 // %% [markdown]
 // America must answer the clerk, but it need not answer with the newest value that it has. The debit's list of keys tells it that a
 // second write is on its way. So it can **hide** the debit until the credit is there too.
@@ -283,7 +220,7 @@ game.after(copying).named("missing-euros", "The missing 30 euros")
             if (node instanceof Everywhere server) {
                 card.row("shows", server.shown.isEmpty() ? "100, 100" : "70, 130");
                 card.row("reports", server.complete.getOrDefault(1, Set.of()).size());
-            } else if (node instanceof Clerk clerk) card.row("Ann", clerk.ann).row("total", clerk.total);
+            } else if (node instanceof Clerk clerk) card.row("Ann", clerk.ann()).row("total", total(clerk));
             else card.row("has paid", 30);
         })
         .label(AtomicServer.Complete.class, "green", m -> "complete")
@@ -323,15 +260,16 @@ bars(audit(Atomic::new, "Complete", EUROPE, AMERICA))
 // America still shows 100 to other readers, but gives this one the hidden 130. Rules 2 and 3 need each other: rule 2 makes sure that the
 // write is there, and rule 3 hands it out.
 //
-// That was one run. Our helper `search` has the model checker try every order of the messages, with and without rule 3. It looks for a
+// That was one run. The method `search` has the model checker try every order of the messages, with and without rule 3. It looks for a
 // total below 200; section 5 returns to totals that are too high.
 
-// %% jupyter={"source_hidden": true}
-// Helper: search(server), for an order of messages in which the clerk misses money
+// %%
 Exploration<Node<?>> search(Supplier<AtomicServer> server) {
-    return explore(2, server).with(1, () -> new Payer(EUROPE, 1, 30)).with(1, () -> new Clerk(EUROPE, AMERICA))
-            .names("Europe", "America", "Ann", "clerk")
-            .always("no money is missing", s -> total(s.node(3)) == null || total(s.node(3)) >= 200);
+    return explore(2, server).with(1, () -> new Payer(EUROPE, 1, 30))
+        .with(1, () -> new Clerk(EUROPE, AMERICA))
+        .names("Europe", "America", "Ann", "clerk")
+        .always("no money is missing",                 // null: he is still reading
+            s -> total(s.node(3)) == null || total(s.node(3)) >= 200);
 }
 
 // %%
@@ -454,30 +392,6 @@ balances(agreed).rows("Europe", "America").messages(e -> e.type().equals("Comple
 // right. An arrow leads from a stronger model to a weaker one. Some highly available store can keep each green model, but none can
 // guarantee a red one.
 
-// %% jupyter={"source_hidden": true}
-// Helper: availabilityMap(sticky), after figure 2 of Bailis et al.
-import distsys.see.Atlas;
-Atlas availabilityMap(boolean sticky) {
-    record Spot(Model model, double x, int row) {}
-    var spots = List.of(new Spot(Model.STRICT_SERIALIZABLE, 47, 0), new Spot(Model.SERIALIZABLE, 25, 1),
-            new Spot(Model.LINEARIZABLE, 74, 1), new Spot(Model.REPEATABLE_READ, 11, 2), new Spot(Model.SNAPSHOT_ISOLATION, 38, 2),
-            new Spot(Model.SEQUENTIAL, 74, 2), new Spot(Model.MONOTONIC_ATOMIC_VIEW, 25, 3), new Spot(Model.CAUSAL, 74, 3),
-            new Spot(Model.READ_COMMITTED, 25, 4), new Spot(Model.WRITES_FOLLOW_READS, 61, 4), new Spot(Model.PRAM, 85, 4),
-            new Spot(Model.READ_UNCOMMITTED, 25, 5), new Spot(Model.MONOTONIC_WRITES, 47.5, 5),
-            new Spot(Model.MONOTONIC_READS, 68.5, 5), new Spot(Model.READ_YOUR_WRITES, 89.5, 5));
-    var map = Atlas.of("What can be kept without coordination", sticky ? "if clients are sticky" : "if clients may switch servers");
-    for (Spot s : spots) {
-        boolean ownWrites = List.of(Model.CAUSAL, Model.PRAM, Model.READ_YOUR_WRITES).contains(s.model());
-        String why = s.row() < 3 ? "It needs coordination." : ownWrites ? "It needs sticky clients." : "It is highly available.";
-        var mark = s.row() < 3 || ownWrites && !sticky ? Atlas.Mark.BROKEN : Atlas.Mark.KEPT;
-        map = map.place(new Atlas.Place(s.model().title(), s.x(), s.row(), mark, why, -1));
-    }
-    for (Spot upper : spots) for (Spot lower : spots) {
-        if (upper.model().impliesDirectly().contains(lower.model())) map = map.way(upper.model().title(), lower.model().title());
-    }
-    return map;
-}
-
 // %%
 boolean sticky = false;        // true: each client stays with one server
 availabilityMap(sticky)
@@ -571,27 +485,16 @@ reveal(question, "8")
 // The library's `Replica` is such a *hiding store*. Below, the link between n1 and n2 is cut, so n1 cannot learn that a write is
 // everywhere. Ann writes at n0 and reads there twice. Then she reads at n1, first without her vector and then with it.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: ask(client, server, step, past), one request to a Replica; valueOf(response); the past of a new client
-Visitor.Answer ask(Client c, int server, Step step, Replica.Past past) {
-    return (Visitor.Answer) c.call(c.node(server), new Replica.Ask(1, List.of(step), past), seconds(1));
-}
-String valueOf(Visitor.Answer response) { return "x = " + Objects.requireNonNullElse(response.steps().getFirst().value(), 0); }
-var noPast = new Replica.Past(List.of(0, 0, 0), List.of(0, 0, 0), 0);
-Cluster<Replica> n1CutFromN2() {
-    return cluster(3, () -> new Replica(3, Rule.WHAT_ALL_HAVE)).fault(new Fault.Cut(ms(0), seconds(9), List.of(1), List.of(2), false));
-}
-int n0 = 0, n1 = 1;
-
 // %%
+int n0 = 0, n1 = 1;
 var roaming = n1CutFromN2().client("Ann", c -> {
     var readX = Step.read("x");
-    ask(c, n0, Step.write("x", 1), noPast);
-    c.log("n0, just after her write: " + valueOf(ask(c, n0, readX, noPast)));
+    ask(c, n0, Step.write("x", 1), NO_PAST);
+    c.log("n0, just after her write: " + valueOf(ask(c, n0, readX, NO_PAST)));
     c.pause(ms(100));
-    var later = ask(c, n0, readX, noPast);
+    var later = ask(c, n0, readX, NO_PAST);
     c.log("n0, later: " + valueOf(later) + ", vector " + later.past().seen());
-    c.log("n1, without the vector: " + valueOf(ask(c, n1, readX, noPast)));
+    c.log("n1, without the vector: " + valueOf(ask(c, n1, readX, NO_PAST)));
     c.log("n1, with the vector: " + valueOf(ask(c, n1, readX, later.past())));
 }).run(ms(400));
 roaming.logBook()
@@ -609,29 +512,6 @@ roaming.logBook()
 // The second region is Oregon, to which the paper measured a
 // mean round trip of 22.5 ms. For five regions we add Virginia, Ireland and Singapore, with [measurements from
 // 2017](https://acomputerscientistlearnsaws.blogspot.com/2017/04/aws-regions.html).
-
-// %% jupyter={"source_hidden": true}
-// Helpers: responseTime(rule, regions, local), the mean in ms; responseChart(local)
-double responseTime(Rule rule, int regions, double localRoundTrip) {
-    double[][] roundTrips = {{0, 22.5, 71.6, 153.2, 174}, {22.5, 0, 88.7, 137, 161.4}, {71.6, 88.7, 0, 80.5, 216.7},
-            {153.2, 137, 80.5, 0, 239}, {174, 161.4, 216.7, 239, 0}};
-    var far = new java.time.Duration[regions][regions];
-    for (int a = 0; a < regions; a++) for (int b = 0; b < regions; b++) far[a][b] = micros((long) (500 * roundTrips[a][b]));
-    var run = cluster(regions, () -> new Replica(regions, rule))
-            .with(regions, () -> new Visitor(History.recorder(), regions, true, Habit.SINGLE, 10, seconds(2)))
-            .latency(constant(micros((long) (500 * localRoundTrip))))
-            .distances(far, IntStream.range(0, 2 * regions).map(node -> node % regions).toArray()).withoutFields().run(ms(2500));
-    return run.nodes().stream().filter(n -> n instanceof Visitor).flatMap(n -> ((Visitor) n).took().stream())
-            .mapToDouble(t -> t).average().orElseThrow();
-}
-Chart responseChart(double local) {
-    double[] regions = {1, 2, 5};
-    return chart("Response time with and without coordination").subtitle("one client per region, 10 requests per client")
-            .x("regions").y("mean response time (ms)").logY().xFrom(0).xTo(6).yFrom(0.1)
-            .line("hiding store", regions, Arrays.stream(regions).map(n -> responseTime(Rule.WHAT_ALL_HAVE, (int) n, local)).toArray())
-            .line("primary store", regions,
-                    Arrays.stream(regions).map(n -> responseTime(Rule.WHAT_THE_FIRST_HAS, (int) n, local)).toArray());
-}
 
 // %%
 responseChart(0.5)                     // the round trip within a region, in ms
@@ -750,7 +630,7 @@ Database.h2().levels()
     assert total(audit(Everywhere::new, "Copy", EUROPE, AMERICA).node(3)) == 200;
     assert total(audit(Everywhere::new, "Complete", EUROPE, AMERICA).node(3)) == 170;
     var repaired = audit(Atomic::new, "Complete", EUROPE, AMERICA);
-    assert total(repaired.node(3)) == 200 && ((Clerk) repaired.node(3)).ann == 70 && repaired.sent("Complete") == 4;
+    assert total(repaired.node(3)) == 200 && ((Clerk) repaired.node(3)).ann() == 70 && repaired.sent("Complete") == 4;
     var safe = search(Atomic::new);
     assert safe.holds("no money is missing") && safe.isExhaustive() && everyOrder.text().contains("Rule off: ✗") : everyOrder.text();
     assert search(Atomic::new).always("not 230", s -> !Objects.equals(total(s.node(3)), 230)).hasViolation() : "earlier reads";
