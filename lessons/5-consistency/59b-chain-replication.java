@@ -26,43 +26,6 @@ lesson("59b-chain-replication", "0.1")
 // Three servers, n0, n1 and n2, each keep a copy of `x`. Ann sends a write to n0, which passes it to n1, which passes it to n2. So n0 is
 // always the most up to date, and n2 the least. Where should we read? Bob asks n0, and a little later Cat asks n2. Nothing fails.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: clients that make one request; calls(run), the history of their requests
-Consumer<Client> asks(int atMs, int server, Object request) {
-    return c -> { c.pause(ms(atMs)); c.tell(c.node(server), request); };
-}
-Consumer<Client> writes(int atMs, int server, String key, int value) { return asks(atMs, server, new Write(1, key, value)); }
-Consumer<Client> reads(int atMs, int server, String key) { return asks(atMs, server, new Read(1, key)); }
-History calls(Run<?> run) {
-    var history = History.recorder();
-    for (Event e : run.events()) {
-        if (!e.isMessage() || e.node() == null) continue;
-        String who = e.node().name(), open = history.openCall(who);
-        if (e.kind() == Kind.SEND && e.type().equals("Write")) history.invoke(who, "write", e.message().number("value"), e.time());
-        if (e.kind() == Kind.SEND && e.type().equals("Read")) history.invoke(who, "read", null, e.time());
-        if (e.kind() != Kind.DELIVER || !e.type().equals("Reply") || open == null) continue;
-        long value = e.message().number("value");
-        history.ends(who, Operation.Outcome.OK, open.equals("read") && value != 0 ? value : null, e.time());
-    }
-    return history.history();
-}
-
-// %% jupyter={"source_hidden": true}
-// Helper: Relay, a server that passes writes on and answers any read
-class Relay extends ChainServer {
-    int x;
-
-    @Override protected void receive(NodeId from, Object msg) {
-        if (msg instanceof Read read) send(from, new Reply(read.request(), x));
-        if (msg instanceof Write w) receive(from, new Update(1, from, w.request(), w.key(), w.value()));
-        if (msg instanceof Update u) {
-            x = u.value();
-            if (isTail()) send(u.client(), new Reply(u.request(), x));
-            else send(successor(), u);
-        }
-    }
-}
-
 // %%
 History race(Supplier<ChainServer> server, int bobAsks) {
     return calls(cluster(3, server).fifo().latency(constant(ms(2)))
@@ -71,7 +34,7 @@ History race(Supplier<ChainServer> server, int bobAsks) {
             .client("Bob", reads(5, bobAsks, "x"))
             .client("Cat", reads(20, 2, "x")).run().orThrow());
 }
-timeline(race(Relay::new, 0), Model.LINEARIZABLE)
+timeline(race(Relay::new, 0), Model.LINEARIZABLE)      // a Relay answers any read
 
 // %% [markdown]
 // Each bar lasts from a request to its reply. Bob sees 1, and *afterwards* Cat finds nothing. No single copy could behave like that, so the
@@ -86,15 +49,7 @@ timeline(race(Relay::new, 0), Model.LINEARIZABLE)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a write and a read
-sketch("Writes enter at the head; replies and reads are the tail's job", "Ann Bob", "n0 n1 n2")
-        .icon("Ann Bob", "person")
-        .role("Ann Bob", "client").role("n0", "head").role("n1", "middle").role("n2", "tail")
-        .arrow("Ann", "n0", "Write", "Ann sends a write to the head, which numbers it and applies it.")
-        .arrow("n0", "n1", "Update", "The head forwards the result.")
-        .arrow("n1", "n2", "Update", "Each server applies it and forwards it.")
-        .arrow("n2", "Ann", "Reply", "The tail applies it and replies.")
-        .arrow("Bob", "n2", "Read", "Bob sends a read to the tail.")
-        .arrow("n2", "Bob", "Reply", "The tail answers from its own copy.")
+writeAndRead()
 
 // %% [markdown]
 // 1. The head gives a write the next **sequence number** and computes the new value. Only the result travels on, so the computation
@@ -154,17 +109,6 @@ class Server extends ChainServer {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: chainView(run), the servers and their messages; histories(run), each server's history as a row of blocks
-ClusterView chainView(Run<?> run) {
-    return run.view().tiers("Ann Bob", "n0 n1 n2").row("history up to", "{history.size}").row("in sent list", "{sent.size}")
-            .label("Write", "write {key}={value}").label("Update", "update {seq}").label("Ack", "ack {seq}").label("Reply", "done");
-}
-distsys.see.LogBlocks histories(Run<?> run) {
-    return run.logs("history").asBlocks().alignedBy("seq").label("{client}: {key} = {value}").roles("head", "middle", "tail")
-            .replies("Reply").subtitle("each row is a server's history, and each block is an update");
-}
-
 // %%
 Run<?> twoWrites() {
     return cluster(3, Server::new).fifo().latency(constant(ms(10)))
@@ -213,28 +157,12 @@ histories(twoWrites()).at(ms(22)).title("No server is ahead of its predecessor")
 //
 // **A middle server crashes.** Can the master simply join its neighbours? Here n1 crashes while Ann's update is on its way to it.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: removes(at, server), a scripted master; isPrefix(run), the update propagation invariant for head and tail
-Consumer<Client> removes(int atMs, int server) {
-    return c -> {
-        c.pause(ms(atMs));
-        var rest = IntStream.range(0, 3).filter(i -> i != server).mapToObj(c::node).toList();
-        rest.forEach(to -> c.tell(to, new NewChain(rest)));
-    };
-}
-/** The label of an arrow. In these runs, only a read is answered with 0. */
-String inWords(String message) {
-    return message.replaceAll("\\w+=|\"", "").replaceAll("Write\\(\\d+, (\\w+), (\\d+)\\)", "write $1 = $2")
-            .replaceAll("Update\\((\\d+),.*", "update $1").replaceAll("Ack\\((\\d+)\\)", "ack $1")
-            .replaceAll("Read\\(\\d+, (\\w+)\\)", "read $1").replaceAll("Reply\\(\\d+, 0\\)", "old value: 0")
-            .replaceAll("Reply\\(\\d+, (\\d+)\\)", "ok: $1").replaceAll("NewChain\\(\\[(.*)]\\)", "chain: $1");
-}
-boolean isPrefix(Run<?> run) {
-    if (!(run.node(0) instanceof Server head && run.node(2) instanceof Server tail)) return true;
+// %%
+boolean isPrefix(Run<?> run) {                  // the update propagation invariant
+    if (!(run.node(0) instanceof Server head && run.node(2) instanceof Server tail))
+        return true;
     return Collections.indexOfSubList(head.history, tail.history) == 0;
 }
-
-// %%
 int crashAt = 15;                               // ms; try 25
 var spliced = cluster(3, Server::new).fifo().latency(constant(ms(10)))
         .client("Ann", writes(0, 0, "x", 1))
@@ -246,8 +174,7 @@ spliced.touch().hide("Wake").title("Which updates reach n2?")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the histories at the end of that run
-histories(spliced).at(seconds(60))
-        .title(isPrefix(spliced) ? "The tail's history is still a prefix of the head's" : "The tail's history has a gap")
+finalHistories(spliced, isPrefix(spliced))
 
 // %% [markdown]
 // Update 1 is lost with n1, and update 2 goes straight to n2. The tail's history now has a gap, so it is no prefix of the head's. Should
@@ -256,13 +183,7 @@ histories(spliced).at(seconds(60))
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the removal of a middle server (figure 3 of the paper)
-sketch("The predecessor fills the gap from its sent list", "master", "n0 n2")
-        .subtitle("n1, which was between them, has crashed")
-        .role("n0", "predecessor").role("n2", "successor").holds("n0", "sent list: 4, 5, 6, 7").holds("n2", "history: 1 to 5")
-        .arrow("master", "n2", "new chain", "The master tells the successor first.")
-        .arrow("n2", "master", "I have 5", "The successor reports the last sequence number that it has received.")
-        .arrow("master", "n0", "new chain, 5", "The master tells the predecessor, and passes that number on.")
-        .arrow("n0", "n2", "updates 6, 7", "The predecessor sends the rest of its sent list, and only then new updates.")
+fillingTheGap()
 
 // %% [markdown]
 // The exercise uses a simpler repair, in which the master only announces the new chain. The predecessor resends its *whole* sent list,
@@ -511,86 +432,60 @@ class Timed extends Server {                    // a Server whose work takes tim
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helper: PrimaryBackup, with the same costs; the first server is the primary
+// %% [markdown]
+// `PrimaryBackup` has the same costs. Its first server is the primary, and holds each reply until all servers have the writes before it.
+
+// %%
 class PrimaryBackup extends Timed {
     record Held(int afterSeq, NodeId client, Reply reply) {}
     Deque<Held> held = new ArrayDeque<>();
-    int[] stored = new int[chain.size()];           // how many updates each server is known to have
+    int[] stored = new int[chain.size()];       // updates that each is known to have
 
     @Override protected void receive(NodeId from, Object msg) {
         if (msg instanceof Ack(int seq)) stored[from.index()] = seq;
         else super.receive(from, msg);
         int everywhere = Arrays.stream(stored).min().orElseThrow();
-        for (; !held.isEmpty() && held.peek().afterSeq() <= everywhere; held.remove()) send(held.peek().client(), held.peek().reply());
+        while (!held.isEmpty() && held.peek().afterSeq() <= everywhere) {
+            Held next = held.remove();
+            send(next.client(), next.reply());
+        }
     }
     @Override void apply(Update update) {
         history.add(update);
-        if (!isHead()) { send(chain.getFirst(), new Ack(update.seq())); return; }
+        if (!isHead()) {                        // a backup
+            send(chain.getFirst(), new Ack(update.seq()));
+            return;
+        }
         stored[0] = update.seq();
         chain.stream().skip(1).forEach(backup -> send(backup, update));
-        held.add(new Held(update.seq(), update.client(), new Reply(update.request(), update.value())));
+        var reply = new Reply(update.request(), update.value());
+        held.add(new Held(update.seq(), update.client(), reply));
     }
     @Override void answer(NodeId client, Read read) {
-        held.add(new Held(history.size(), client, new Reply(read.request(), history.isEmpty() ? 0 : history.getLast().value())));
+        int value = history.isEmpty() ? 0 : history.getLast().value();
+        held.add(new Held(history.size(), client, new Reply(read.request(), value)));
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: a client that never rests; throughput(design, servers, percent), requests per second from 2 s to 7 s
-class Eager extends Node<Object> {
-    final String design;
-    final int servers, percent;
-    int requests, counted, credit = id().index() * 44 % 100;    // spreads the writes evenly, so that short runs suffice
+// %% [markdown]
+// An `Eager` client sends its next request as soon as it has a reply. We count the replies from 2 s to 7 s.
 
-    Eager(String design, int servers, int percent) { this.design = design; this.servers = servers; this.percent = percent; }
-
-    @Override protected void start() {
-        credit = credit % 100 + percent;
-        requests++;
-        int reader = design.equals("chain") ? servers - 1 : design.equals("weak") ? random().nextInt(servers) : 0;
-        if (credit >= 100) send(members().getFirst(), new Write(requests, "x", requests));
-        else send(members().get(reader), new Read(requests, "x"));
-    }
-    @Override protected void receive(NodeId from, Object reply) {
-        if (now().compareTo(seconds(2)) >= 0) counted++;
-        start();
-    }
-}
+// %%
 Cluster<Node<?>> machines(String design, int servers) {
-    Supplier<Server> server = design.equals("primary-backup") ? PrimaryBackup::new : Timed::new;
-    return Lab.<Node<?>>cluster(servers, server).machine(Machine.cores(1)).fifo().latency(constant(ms(1))).withoutFields();
+    Supplier<Server> server =
+            design.equals("primary-backup") ? PrimaryBackup::new : Timed::new;
+    return Lab.<Node<?>>cluster(servers, server).machine(Machine.cores(1))
+            .fifo().latency(constant(ms(1))).withoutFields();
 }
-double throughput(String design, int servers, int percent) {
-    return machines(design, servers).with(25, () -> new Eager(design, servers, percent)).run(seconds(7)).nodes().stream()
-            .mapToInt(node -> node instanceof Eager client ? client.counted : 0).sum() / 5.0;
-}
-
-// %% jupyter={"source_hidden": true}
-// Helpers: figure4(servers), the paper's chart; writeLatency(design, servers) in ms, without load; lengths(percent, servers…), a table
-Chart figure4(int servers) {
-    double[] percents = {0, 5, 10, 15, 25, 50};
-    var chart = chart("Throughput as the share of writes grows").x("writes (% of requests)").y("requests per second")
-            .subtitle("servers: " + servers + "; 25 clients; 5 s measured for each point");
-    for (String design : List.of("chain", "primary-backup", "weak")) {
-        chart.line(design, percents, Arrays.stream(percents).map(percent -> throughput(design, servers, (int) percent)).toArray());
-    }
-    return chart.logY();
-}
-double writeLatency(String design, int servers) {
-    return calls(machines(design, servers).client("Ann", writes(0, 0, "x", 1)).run()).get(0).returnedAt() / 1e6;
-}
-void lengths(int percent, int... servers) {
-    System.out.println("servers   design           requests/s   one write alone (ms)");
-    for (String design : List.of("chain", "primary-backup")) {
-        for (int n : servers) {
-            System.out.printf("%7d   %-16s %10.0f %22.0f%n", n, design, throughput(design, n, percent), writeLatency(design, n));
-        }
-    }
+double throughput(String design, int servers, int percent) {       // % of writes
+    return machines(design, servers).with(25, () -> new Eager(design, servers, percent))
+            .run(seconds(7)).nodesOf(Eager.class).stream()
+            .mapToInt(Eager::counted).sum() / 5.0;
 }
 
 // %%
-figure4(3)                                      // servers; the paper has 2, 3 and 10
+int chainLength = 3;                            // the paper has 2, 3 and 10
+figure4(chainLength, (design, percent) -> throughput(design, chainLength, percent))
 
 // %% [markdown]
 // As in the paper's figure 4, the chain's throughput is never below that of primary-backup. The busiest server sets
@@ -610,12 +505,17 @@ var longer = "With 25% writes, a chain of 3 handles 80 requests a second. One of
 predict(longer, "", "about 25", "about 50", "about 80", "about 250")
 
 // %%
-lengths(25, 2, 3, 10);                          // % of writes, then numbers of servers
+double writeLatency(String design, int servers) {          // in ms, without load
+    var run = machines(design, servers).client("Ann", writes(0, 0, "x", 1)).run();
+    return calls(run).get(0).returnedAt() / 1e6;
+}
+lengths(List.of(2, 3, 10),                                 // numbers of servers
+        (design, servers) -> throughput(design, servers, 25),      // % of writes
+        (design, servers) -> writeLatency(design, servers));
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from a run
-double ofTen = throughput("chain", 10, 25);
-reveal(longer, ofTen < 37 ? "about 25" : ofTen < 65 ? "about 50" : ofTen < 160 ? "about 80" : "about 250")
+reveal(longer, roughly(throughput("chain", 10, 25)))
 
 // %% [markdown]
 // Length costs latency, not throughput, as long as there are enough requests to fill the pipeline. A write waits for the *sum* of the
@@ -717,6 +617,7 @@ reveal(longer, ofTen < 37 ? "about 25" : ofTen < 65 ? "about 50" : ofTen < 160 ?
         double lead = throughput("weak", 3, percent) - chain;
         assert percent < 10 ? lead > 0 : percent > 10 ? lead < 0 : Math.abs(lead) < 3 : percent + "%: " + lead;
     }
+    double ofTen = throughput("chain", 10, 25);
     assert Math.abs(ofTen - 80) < 3 : ofTen;
     assert writeLatency("chain", 3) == 94 && writeLatency("primary-backup", 3) == writeLatency("primary-backup", 10) : "latency";
 }
