@@ -28,58 +28,6 @@ lesson("61-lab-sharded-kv", "0.1")
 // ms for each request, and cannot keep up. You buy six more servers. Should all nine form one Raft group, or should three groups of three
 // each take a third of the keys? Let's measure both, with 48 clients that send requests as fast as they are answered.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: Hasty, a group that serves what the table says and never moves data; deal, which hands out shards like cards
-String keyOf(Call what) {
-    return switch (what) { case Put put -> put.key(); case Append append -> append.key(); case Get get -> get.key(); };
-}
-Answer execute(Map<String, String> data, Call what) {
-    if (what instanceof Put(String key, String value)) data.put(key, value);
-    if (what instanceof Append(String key, String text)) data.merge(key, text, String::concat);
-    return what instanceof Get(String key) ? new Value(data.getOrDefault(key, "")) : new Done();
-}
-class Hasty implements Shards {
-    final int me;
-    final Map<String, String> data = new TreeMap<>();
-    Config config = Config.NONE;
-    Hasty(int me) { this.me = me; }
-    public void configure(Config next) { config = next; }
-    public Answer request(NodeId client, int number, Call what) {
-        return config.owner(Config.shard(keyOf(what))) == me ? execute(data, what) : null;
-    }
-    public List<Parcel> parcels() { return List.of(); }
-    public boolean receive(Parcel parcel) { return true; }
-    public void delivered(int number, int shard) {}
-    public boolean isSettled() { return true; }
-}
-Balance deal = (owner, groups) -> IntStream.range(0, owner.size())
-        .mapToObj(shard -> groups.isEmpty() ? 0 : List.copyOf(new TreeSet<>(groups)).get(shard % groups.size())).toList();
-
-// %% jupyter={"source_hidden": true}
-// Helpers: speed(groups, size, cost) in requests per second, with four clients per shard; speedChart(cost, layouts)
-double speed(int groups, int size, Duration cost) {
-    var layout = new Layout(groups, size);
-    var all = List.of(new Change(ms(10), IntStream.rangeClosed(1, groups).boxed().collect(Collectors.toSet())));
-    Cluster<Node<?>> shop = cluster(1, () -> new Controller(layout, deal, all)).with(size, () -> new Group(layout, Hasty::new, cost));
-    for (int group = 2; group <= groups; group++) shop = shop.with(size, () -> new Group(layout, Hasty::new, cost));
-    for (int i = 0; i < 4 * Config.SHARDS; i++) {
-        String key = "" + (char) ('A' + i);            // consecutive characters fall into consecutive shards
-        shop = shop.with(1, () -> new Buyer(layout, key, 1_000_000, ms(0)));
-    }
-    var answered = new ArrayList<Integer>();           // so far, noted every 100 ms
-    shop.latency(constant(ms(1))).withoutFields().probe("answered", ms(100), nodes -> {
-        answered.add(nodes.stream().mapToInt(node -> node instanceof Buyer buyer ? buyer.answered() : 0).sum());
-        return answered.getLast();
-    }).run(ms(1050));
-    return (answered.getLast() - answered.get(answered.size() - 4)) / 0.3;
-}
-Chart speedChart(Duration cost, Layout... layouts) {
-    return chart("Which use of the servers answers the most requests?").y("requests per second").yFrom(0)
-            .subtitle("the leader needs " + cost.toMillis() + " ms per request; measured from 0.7 to 1 s").bars("throughput",
-            Stream.of(layouts).map(l -> l.groups() + (l.groups() == 1 ? " group of " : " groups of ") + l.size()).toArray(String[]::new),
-            Stream.of(layouts).mapToDouble(l -> Math.round(speed(l.groups(), l.size(), cost))).toArray());
-}
-
 // %%
 speedChart(ms(2),                          // the leader's time per request
         new Layout(1, 3), new Layout(1, 9), new Layout(3, 3))   // groups, their size
@@ -111,18 +59,7 @@ speedChart(ms(2),                          // the leader's time per request
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the architecture
-sketch("The controller decides who owns a shard; clients go straight to the owner", "controller", "group1 group2 group3", "client")
-        .icon("client", "person")
-        .subtitle("each group is a replicated store with its own leader and its own log").role("group1 group2 group3", "3 Raft servers")
-        .holds("controller", "all configurations").holds("client", "caches a configuration")
-        .holds("group1", "shards 0 to 3").holds("group2", "shards 4 to 7").holds("group3", "shards 8 to 11")
-        .arrow("controller", "group1", "configuration", "The groups fetch each new configuration from the controller.")
-        .arrow("controller", "group2", "configuration", "Each learns of it in its own time.")
-        .arrow("controller", "group3", "configuration", "So for a while they may disagree about who owns a shard.")
-        .arrow("client", "group1", "request", "The client’s key is in shard 9. Its cached table is out of date, and names group 1.")
-        .arrow("group1", "client", "not here", "Group 1 refuses, and encloses its own, newer configuration.")
-        .arrow("client", "group3", "request", "The client sends the same request, with the same number, to group 3.")
-        .arrow("group3", "client", "reply", "Group 3 commits the request in its log, executes it and replies.")
+controllerAndGroups()
 
 // %% [markdown]
 // A client uses the latest configuration that it has seen, which may be out of date. So the group, not the client, decides whether it
@@ -141,40 +78,6 @@ sketch("The controller decides who owns a shard; clients go straight to the owne
 // But there is a second problem, which shows even when there is no data to move. The store `Hasty` just obeys the table, and in this run
 // shard 9 is still empty when it changes hands. The controller sends both groups the new `Config`. Ann orders a cake at group 1, is
 // refused, and succeeds at group 2. Then Bob reads her order from group 2. Click a message to lose it.
-
-// %% jupyter={"source_hidden": true}
-// Helper: ask(client, group, number, call), which retries and follows the configuration in each NotHere
-Answer ask(Client client, int group, int number, Call what) {
-    while (true) {
-        try {
-            Object heard = client.call(client.node(group), new ClientRequest(number, what), ms(100));
-            if (heard instanceof ClientReply reply && reply.number() == number) return reply.answer();
-            if (heard instanceof NotHere refusal) group = Math.max(1, refusal.config().owner(Config.shard(keyOf(what))));
-            client.pause(ms(20));
-        } catch (Client.TimedOut silence) {}
-    }
-}
-
-// %% jupyter={"source_hidden": true}
-// Helpers: oneMove(store, when Ann orders tea or null, when she orders cake), in which shard 9 moves at 100 ms; what Bob reads
-Cluster<Node<?>> oneMove(IntFunction<Shards> store, Duration tea, Duration cake) {
-    var layout = new Layout(2, 1);
-    var changes = List.of(new Change(ms(10), Set.of(1)), new Change(ms(100), Set.of(1, 2)));
-    Balance onlyNine = (owner, groups) -> IntStream.range(0, 12).mapToObj(shard -> shard == 9 ? groups.size() : 1).toList();
-    return cluster(1, () -> new Controller(layout, onlyNine, changes)).with(2, () -> new Solo(layout, store))
-            .names("controller", "group1", "group2").client("Ann", client -> {
-                if (tea != null) { client.pause(tea); ask(client, 1, 1, new Append("Ann", "tea ")); }
-                if (cake.compareTo(client.now()) > 0) client.pause(cake.minus(client.now()));
-                ask(client, 1, 2, new Append("Ann", "cake "));
-            }).client("Bob", client -> {
-                client.pause(ms(300));
-                ask(client, 2, 1, new Get("Ann"));
-            }).latency(constant(ms(5))).until(ms(600));
-}
-String bobReads(Run<?> run) {
-    return run.history().operations().stream().filter(call -> call.f().equals("get") && call.isOk())
-            .map(call -> "“" + String.valueOf(call.output()).trim() + "”").findFirst().orElse("no reply");
-}
 
 // %%
 var empty = oneMove(Hasty::new, null, ms(140)).run();      // no tea; cake at 140 ms
@@ -210,13 +113,7 @@ empty.touch().title("Shard 9 changes hands. Can Hasty lose Ann's cake?")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: one handover
-sketch("The old owner stops before the new owner starts", "controller", "group1 group2")
-        .subtitle("shard 9 changes hands; both groups keep serving their other shards")
-        .role("group1", "old owner").role("group2", "new owner").holds("controller", "shard 9: group 2")
-        .arrow("controller", "group1", "configuration 2", "Group 1 stops serving shard 9, and packs it.")
-        .arrow("controller", "group2", "configuration 2", "Group 2 now owns shard 9, but has to wait for it.")
-        .arrow("group1", "group2", "parcel", "Group 2 installs the shard, and starts serving it.")
-        .arrow("group2", "group1", "taken", "Group 1 may discard its copy.")
+oneHandover()
 
 // %% [markdown]
 // We have now met all the state and all the messages:
@@ -350,27 +247,6 @@ class Simple implements Shards {
 // Ann orders tea before shard 9 moves, and cake while it is moving. At 300 ms, Bob reads her order from group 2. In the picture,
 // "+ tea" is a request to append tea.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: handover(run), a picture of the messages in words
-String inWords(String message) {
-    String text = message.replaceAll(".*\"(.*?)\".*", "$1").trim();
-    return switch (message.replaceAll("\\(.*", "")) {
-        case "Config" -> "configuration " + message.replaceAll("\\D*(\\d+).*", "$1");
-        case "ClientRequest" -> message.contains("Get(") ? "get" : "+ " + text;
-        case "ClientReply" -> message.contains("Done") ? "done" : "“" + text + "”";
-        case "Parcel" -> "parcel: " + (message.contains("\"") ? text : "empty");
-        case "NotHere" -> "not here";
-        default -> "taken";
-    };
-}
-SpaceTime handover(Run<?> run) {
-    return run.spaceTime().without(e -> !e.type().matches("Config|ClientRe.*|Parcel|Taken|NotHere")
-                    || e.payload().startsWith("Config(number=1"))
-            .saying(message -> inWords(message)).rows("controller", "group1", "group2", "Ann", "Bob").withoutFields().byStep()
-            .title("Shard 9 moves to group 2, and Bob gets " + bobReads(run))
-            .subtitle("the controller’s other messages are not drawn");
-}
-
 // %%
 var move = oneMove(Simple::new, ms(50), ms(140)).run();    // when: tea, cake
 handover(move)
@@ -399,14 +275,6 @@ handover(move)
 var question = "How many shards must move so that all three groups "
         + "have the same number?";
 predict(question, "", "3", "4", "6", "12")
-
-// %% jupyter={"source_hidden": true}
-// Helper: dealtAgain(n), the number of shards that change hands if they are dealt out again when an nth group joins
-long dealtAgain(int groups) {
-    var before = deal.assign(Config.NONE.owner(), IntStream.range(1, groups).boxed().collect(Collectors.toSet()));
-    var after = deal.assign(before, IntStream.rangeClosed(1, groups).boxed().collect(Collectors.toSet()));
-    return IntStream.range(0, Config.SHARDS).filter(shard -> !before.get(shard).equals(after.get(shard))).count();
-}
 
 // %%
 int groupsNow = 3;
@@ -491,21 +359,12 @@ grade("61-balance", MyBalance.class)
 // is.
 
 // %% jupyter={"source_hidden": true}
-// Helper: scaling(percent), the measured throughput and the limit that a hot key sets
-double[] groupCounts = {1, 2, 4, 12}, speeds = Arrays.stream(groupCounts).map(groups -> speed((int) groups, 3, ms(2))).toArray();
-Chart scaling(int hot) {
-    double most = Math.min(Config.SHARDS, 100.0 / hot);
-    double[] all = IntStream.rangeClosed(1, Config.SHARDS).asDoubleStream().toArray();
-    return chart(hot == 0 ? "If every group is kept busy, throughput grows with the number of groups"
-                    : "If one key gets %d%% of the requests, throughput cannot exceed %.1f × that of one group".formatted(hot, most))
-            .subtitle("three servers per group, 2 ms per request").x("groups").xFrom(0).y("requests per second").yFrom(0)
-            .line("all groups busy", groupCounts, speeds).paper(hot == 0 ? "linear scaling" : "limit with that key", all,
-                    Arrays.stream(all).map(groups -> Math.min(groups, most) * speeds[0]).toArray());
-}
+// Helper: the measured throughput of 1, 2, 4 and 12 groups
+double[] speeds = evenSpeeds();
 
 // %%
 knob("requests for the most popular key (%)", 0, 100,
-        percent -> scaling(percent)).at(25)
+        percent -> scaling(speeds, percent)).at(25)
 
 // %% [markdown]
 // Twelve busy groups answer about twelve times as many requests as one; a thirteenth would get no shard. But one key lives in one group,
@@ -533,47 +392,6 @@ move.touch().title("Which lost message spoils the handover?")
 // These are not rare accidents. In the next experiment, four clients each append 1, 2, 3, … to a key of their own and finally read it,
 // while the shards are rebalanced four times.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: shop(balance, store, servers per group), with four clients and four rebalancings; what can go wrong in it
-Cluster<Node<?>> shop(Balance balance, IntFunction<Shards> store, int size) {
-    var layout = new Layout(3, size);
-    var changes = List.of(new Change(ms(10), Set.of(1)), new Change(ms(600), Set.of(1, 2)), new Change(ms(900), Set.of(1, 2, 3)),
-            new Change(ms(1_200), Set.of(2, 3)), new Change(ms(1_400), Set.of(1, 3)));
-    Supplier<Node<?>> server = () -> size == 1 ? new Solo(layout, store) : new Group(layout, store);
-    Cluster<Node<?>> shop = cluster(1, () -> new Controller(layout, balance, changes))
-            .with(size, server).with(size, server).with(size, server);
-    for (String key : List.of("cart 0", "cart 1", "cart 2", "cart 3")) shop = shop.with(1, () -> new Buyer(layout, key, 15, ms(80)));
-    return shop.latency(constant(ms(5))).withoutFields().until(seconds(5));
-}
-Set<String> problems(Run<?> run) {
-    var found = new TreeSet<String>();
-    for (Node<?> node : run.nodes()) {
-        if (!(node instanceof Buyer buyer)) continue;
-        if (buyer.read() == null) { found.add("a client is stuck"); continue; }
-        List<String> read = List.of(buyer.read().split(" "));
-        if (!read.containsAll(List.of(buyer.expected().split(" ")))) found.add("a write is lost");
-        if (new HashSet<>(read).size() < read.size()) found.add("a write is repeated");
-    }
-    return found;
-}
-
-// %% jupyter={"source_hidden": true}
-// Helper: onNetworks(store, loss, duplication), a table of what goes wrong in 20 runs each
-Matrix onNetworks(IntFunction<Shards> store, double loss, double duplication) {
-    var reliable = shop(deal, store, 1);
-    var table = Matrix.of("In how many runs does something go wrong?", "network")
-            .subtitle("5 s per run; a stuck client’s writes are unchecked");
-    for (var network : List.of(Map.entry("reliable", reliable), Map.entry("loses messages", reliable.loss(loss)),
-            Map.entry("duplicates messages", reliable.duplication(duplication)))) {
-        var runs = network.getValue().seeds(1, 20).map(run -> problems(run.orThrow()));
-        for (String problem : List.of("a write is lost", "a write is repeated", "a client is stuck")) {
-            long count = runs.stream().filter(found -> found.contains(problem)).count();
-            table.cell(network.getKey(), problem, count == 0, count + " of 20");
-        }
-    }
-    return table;
-}
-
 // %%
 onNetworks(Simple::new, 0.05, 0.1)         // the shares of lost and duplicated messages
 
@@ -596,13 +414,6 @@ onNetworks(Simple::new, 0.05, 0.1)         // the shares of lost and duplicated 
 // recorded in a session, because the refused request still has to be executed.
 //
 // **Rule 5: install a parcel only once.** Here is the end of the run from section 3, with group 2's acknowledgement lost:
-
-// %% jupyter={"source_hidden": true}
-// Helper: losingFirst(run, type), the same run without its first message of that type
-Run<?> losingFirst(Run<?> run, String type) {
-    var first = run.trace().ofKind(Kind.SEND).stream().filter(e -> e.type().equals(type)).findFirst();
-    return first.isEmpty() ? run : run.losing(first.get().seq());
-}
 
 // %%
 var start = ms(165);
@@ -781,18 +592,6 @@ grade("61-shards", MyShards.class)
 // messages. A run fails if a client does not read back exactly what it wrote. At first each group is a single node, so the runs are quick.
 // In these runs we also check that the old owner never serves a shard after the new owner has started.
 
-// %% jupyter={"source_hidden": true}
-// Helper: stress(cluster, seeds), on a bad network
-Object stress(Cluster<Node<?>> shop, int seeds) {
-    var stormy = shop.latency(exponential(ms(1), ms(10))).loss(0.05).duplication(0.1);
-    var first = stormy.seed(1).run();
-    if (first.failed()) return first.failure();
-    return stormy.seeds(1, seeds).count("something is wrong", run -> run.failed()
-            || run.nodes().stream().anyMatch(node -> node instanceof Buyer buyer && !buyer.expected().equals(buyer.read()))
-            || Served.tooLate(run.nodes().stream().filter(node -> node instanceof Solo)
-                    .flatMap(node -> ((Solo) node).served().stream()).toList()) != null);
-}
-
 // %%
 stress(shop(new MyBalance(), MyShards::new, 1), 300)    // servers per group; seeds
 
@@ -854,16 +653,17 @@ stress(replicated, 10)
 //
 // - Let a group start the next configuration before all the shards from the previous one have arrived. Which of your methods would need
 //   more information?
-// - Change the helper `speed` so that one key gets as many requests as all the others together. How much do more groups help then?
+// - `speed(4, 3, ms(2), i -> "" + (char) ('A' + i))` measures four groups of three, and its last argument gives each of the 48 clients a
+//   key. Change it so that one key gets as many requests as all the others together. How much do more groups help then?
 // - Make a parcel's `content` smaller. Which of the stored replies could you leave out, and which client would notice?
 
 // %% tags=["check"]
 {
     double nine = speed(1, 9, ms(2)), threeGroups = speed(3, 3, ms(2));
     assert Math.abs(speeds[0] - 500) < 15 && Math.abs(nine - 500) < 15 && Math.abs(threeGroups - 1500) < 45 : nine + " " + threeGroups;
-    assert speeds[3] > 0.95 * 12 * speeds[0] && scaling(25).text().contains("4.0 ×") : Arrays.toString(speeds);
+    assert speeds[3] > 0.95 * 12 * speeds[0] && scaling(speeds, 25).text().contains("4.0 ×") : Arrays.toString(speeds);
     assert Config.shard("Ann") == 9 && dealtAgain(3) == 8 : "the table";
-    assert deal.assign(Config.NONE.owner(), Set.of(1, 2, 3)).equals(List.of(1, 2, 3, 1, 2, 3, 1, 2, 3, 1, 2, 3)) : "dealt";
+    assert DEAL.assign(Config.NONE.owner(), Set.of(1, 2, 3)).equals(List.of(1, 2, 3, 1, 2, 3, 1, 2, 3, 1, 2, 3)) : "dealt";
 
     interface Loser { Run<?> lose(Run<?> run, String start, String to); }
     Loser net = (run, start, to) -> run.losing(run.trace().ofKind(Kind.SEND).stream()
@@ -878,12 +678,12 @@ stress(replicated, 10)
 
     Function<Cluster<Node<?>>, Set<String>> seen = shop -> shop.seeds(1, 20).map(run -> problems(run)).stream()
             .flatMap(Set::stream).collect(Collectors.toSet());
-    assert seen.apply(shop(deal, Simple::new, 1)).isEmpty() : "reliable";
-    assert seen.apply(shop(deal, Hasty::new, 1)).contains("a write is lost") : "Hasty";
-    assert seen.apply(shop(deal, Simple::new, 1).loss(0.05)).size() == 3 : "loss";
+    assert seen.apply(shop(DEAL, Simple::new, 1)).isEmpty() : "reliable";
+    assert seen.apply(shop(DEAL, Hasty::new, 1)).contains("a write is lost") : "Hasty";
+    assert seen.apply(shop(DEAL, Simple::new, 1).loss(0.05)).size() == 3 : "loss";
     Balance noMoves = (owner, groups) -> Collections.nCopies(12, 1);
     assert seen.apply(shop(noMoves, Simple::new, 1).loss(0.05)).equals(Set.of("a write is repeated")) : "without moves";
-    assert seen.apply(shop(deal, Simple::new, 1).duplication(0.1)).contains("a write is repeated") : "duplicates";
+    assert seen.apply(shop(DEAL, Simple::new, 1).duplication(0.1)).contains("a write is repeated") : "duplicates";
 
     class Careful extends Simple {                     // with rules 4 to 8
         final Map<Integer, Map<NodeId, ClientReply>> sessions = new TreeMap<>();
@@ -924,9 +724,9 @@ stress(replicated, 10)
         for (int number = 1; number <= 2; number++) group.configure(allAt.apply(number, number));
         assert group.awaited.contains(9) && group.isSettled() != group instanceof Careful : "rule 8";
     }
-    assert stress(shop(deal, Careful::new, 1), 30).toString().contains(": 0 of 30") : "rules 4 to 8 suffice";
-    assert stress(shop(deal, Simple::new, 1), 10).toString().contains(": 10 of 10") : "the test can fail";
-    assert stress(shop(deal, Careful::new, 3).crash(1, ms(700), ms(1_500)).crash(5, ms(950), ms(1_800)).crash(9, ms(1_300), ms(2_000)), 2)
+    assert stress(shop(DEAL, Careful::new, 1), 30).toString().contains(": 0 of 30") : "rules 4 to 8 suffice";
+    assert stress(shop(DEAL, Simple::new, 1), 10).toString().contains(": 10 of 10") : "the test can fail";
+    assert stress(shop(DEAL, Careful::new, 3).crash(1, ms(700), ms(1_500)).crash(5, ms(950), ms(1_800)).crash(9, ms(1_300), ms(2_000)), 2)
             .toString().contains(": 0 of 2") : "with Raft and crashes";
 }
 
