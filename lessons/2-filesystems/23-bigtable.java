@@ -35,87 +35,6 @@ play(() -> new Flushing() {
 // | **Goals** | write a log-structured store that survives a crash at any moment; explain how Bigtable finds a row, and how it replaces a server |
 // | **Assumptions** | *nodes:* crash, even in the middle of a method · *files:* each unsynced record may or may not survive · *network:* may partition · *timing:* clocks run at the same rate |
 
-// %% jupyter={"source_hidden": true}
-// Helper: Blank, a tablet that has a memory and can list what it stores
-abstract class Blank extends Tablet {
-    final Map<String, Version> memory = new TreeMap<>();
-    @Override protected void minor() {}
-    @Override protected void major() {}
-    Version answer(String key) { return read(key); }
-    Map<String, String> contents() {
-        var places = new LinkedHashMap<>(Map.of("memory", words(memory.values())));
-        for (String file : files().names()) places.put(file, words(files().read(file)));
-        return places;
-    }
-    String words(Collection<Version> versions) {
-        return versions.stream().map(v -> v == null ? "lost record" : v.key() + " " + (v.deletes() ? "deleted" : v.value()))
-                .collect(Collectors.joining(", "));
-    }
-}
-
-// %% jupyter={"source_hidden": true}
-// Helper: play(server, steps…), which takes a step every 10 ms and draws what is stored after it
-record Played(boolean correct, distsys.see.StateTimeline picture) {}
-Cluster<Node<?>> shop(Supplier<Blank> server, String... steps) {
-    var shop = cluster(1, server).names("memory").latency(constant(ms(2))).seed(4).client("Ann", ann -> {
-        for (String step : steps) {
-            String[] word = step.split(" ");
-            if (step.matches("(flush|merge) .+")) ann.tell(ann.node(0), new Tablet.PowerFails(Integer.parseInt(word[1])));
-            ann.pause(ms(1));
-            if (!step.equals("crash")) ann.tell(ann.node(0), switch (word[0]) {
-                case "set" -> new Tablet.Write(word[1], word[2]);
-                case "delete" -> new Tablet.Write(word[1], null);
-                case "read" -> new Tablet.Read(word[1]);
-                case "flush", "merge" -> new Tablet.Compact(word[0].equals("merge"));
-                default -> throw new IllegalArgumentException("use set, delete, read, flush, merge or crash, not " + step);
-            });
-            ann.pause(ms(9));
-        }
-    });
-    for (int i = 0; i < steps.length; i++) if (steps[i].equals("crash")) shop = shop.crash(0, ms(10 * i), micros(10_000 * i + 9_900));
-    return shop;
-}
-Played play(Supplier<Blank> server, String... steps) {
-    var bars = shop(server, steps).run().orThrow().timeline().between(ms(0), ms(10 * steps.length));
-    var stored = new LinkedHashMap<String, String[]>();
-    var prices = new HashMap<String, String>();
-    boolean correct = true;
-    for (int i = 0; i < steps.length; i++) {
-        var tablet = (Blank) shop(server, Arrays.copyOf(steps, i + 1)).run().node(0);
-        for (var place : tablet.contents().entrySet()) {
-            stored.computeIfAbsent(place.getKey(), k -> new String[steps.length + 1])[i] = place.getValue();
-        }
-        String[] word = steps[i].split(" ");
-        String label = steps[i].replaceAll("^(flush|merge) .+", "$1 begins");
-        if (word[0].equals("crash")) stored.get("memory")[i] = null;
-        if (word[0].matches("set|delete")) prices.put(word[1], word.length > 2 ? word[2] : "nothing");
-        if (word[0].equals("read")) {
-            String found = Optional.ofNullable(tablet.answer(word[1])).map(Version::value).orElse("nothing");
-            boolean right = found.equals(prices.getOrDefault(word[1], "nothing"));
-            label = "read " + word[1] + ": " + found;
-            bars = bars.tone(right ? "good" : "harm", label);
-            correct &= right;
-        } else bars = bars.tone("work", label);
-        if (!word[0].equals("crash")) bars = bars.bar("Ann", ms(10 * i), ms(10 * i + 10), label);
-    }
-    var lanes = new ArrayList<>(List.of("Ann"));
-    int files = 0;
-    for (String place : stored.keySet()) {
-        lanes.add(place.startsWith("table") ? "file " + ++files : place);
-        String[] held = stored.get(place);
-        for (int from = 0, to = 1; to < held.length; to++) {
-            if (Objects.equals(held[from], held[to])) continue;
-            if (held[from] != null && !held[from].isEmpty()) bars = bars.bar(lanes.getLast(), ms(10 * from), ms(10 * to), held[from])
-                    .tone("down", held[from]);
-            from = to;
-        }
-    }
-    return new Played(correct, bars.rows(lanes.toArray(String[]::new)).tone("harm", "lost").tone("fault", "crashed")
-            .title(shop(server).run().node(0).getClass().getSimpleName()
-                    + (correct ? ": every read is right" : ": Ann gets a wrong answer"))
-            .subtitle("grey: what is stored after each step"));
-}
-
 // %% [markdown]
 // ## 1 · Append every change
 //
@@ -469,15 +388,7 @@ grade("23-tablet", MyTablet.class)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the lookup tree
-sketch("Three lookups lead to the lamp", "Chubby", "root", "m1 m2", "s1 s2 s3")
-        .subtitle("each arrow is a location that the client reads, and then follows")
-        .role("root", "root tablet").role("m1 m2", "METADATA tablet").role("s1 s2 s3", "tablet server")
-        .holds("Chubby", "where the root is").holds("root", "a–m: m1, n–z: m2")
-        .holds("m1", "a–f: s1, g–m: s2").holds("m2", "n–z: s3")
-        .holds("s1", "chair, desk").holds("s2", "lamp, mug").holds("s3", "rug, vase")
-        .arrow("Chubby", "root", "root", "Chubby says where the root tablet is.")
-        .arrow("root", "m1", "a–m", "The root says which METADATA tablet covers the lamp.")
-        .arrow("m1", "s2", "g–m", "That tablet says which server has the lamp.")
+lookupTree()
 
 // %% [markdown]
 // A METADATA tablet holds about 130,000 locations, so this tree can list 130,000², or 17 billion, tablets. Clients cache what they learn,
@@ -619,25 +530,40 @@ long falsePositives = IntStream.range(0, 10_000)
 //
 // This is the model of section 7. It has one tablet, which never flushes, so s3 replays the whole log. A real server starts at the **redo
 // point**, up to which the writes are already in SSTables. One request takes the lock and deletes the file. Leases last 100 ms.
+//
+// First come the messages, the nodes' addresses, and GFS, which stores the commit log.
 
-// %% jupyter={"source_hidden": true}
-// The messages, the nodes' addresses, and GFS, which stores the commit log
+// %%
 interface Bigtable {
-    record Write(String row, int value) {}               record Ok() {}
-    record Read(String row) {}                           record Value(Integer value) {}
-    record Append(NodeId client, Write write) {}         record Appended(NodeId client, Write write) {}
-    record ReadLog() {}                                  record LogRecords(List<Write> writes) {}
-    record Renew(long askedAt) {}                        record Renewed(long until) {}
-    record TakeLock(NodeId server) {}                    record FileDeleted(NodeId server) {}
-    record Ping() {}                                     record HaveLock() {}
-    record LoadTablet() {}                               record Tick() {}
-    NodeId CHUBBY = new NodeId(0, "Chubby"), GFS = new NodeId(1, "GFS"), MASTER = new NodeId(2, "master");
+    record Write(String row, int value) {}           // client and server
+    record Ok() {}
+    record Read(String row) {}
+    record Value(Integer value) {}
+    record Append(NodeId client, Write write) {}     // server and GFS
+    record Appended(NodeId client, Write write) {}
+    record ReadLog() {}
+    record LogRecords(List<Write> writes) {}
+    record Renew(long askedAt) {}                    // server and Chubby
+    record Renewed(long until) {}
+    record TakeLock(NodeId server) {}                // master and Chubby
+    record FileDeleted(NodeId server) {}
+    record Ping() {}                                 // master and server
+    record HaveLock() {}
+    record LoadTablet() {}
+    record Tick() {}                                 // a timer
+
+    NodeId CHUBBY = new NodeId(0, "Chubby"), GFS = new NodeId(1, "GFS");
+    NodeId MASTER = new NodeId(2, "master");
     NodeId S2 = new NodeId(3, "s2"), S3 = new NodeId(4, "s3");
 }
 class Gfs extends Node<Object> implements Bigtable {
     List<Write> log = new ArrayList<>();
+
     @Override protected void receive(NodeId from, Object msg) {
-        if (msg instanceof Append(NodeId client, Write write)) { log.add(write); send(from, new Appended(client, write)); }
+        if (msg instanceof Append(NodeId client, Write write)) {
+            log.add(write);
+            send(from, new Appended(client, write));
+        }
         if (msg instanceof ReadLog) send(from, new LogRecords(List.copyOf(log)));
     }
 }
@@ -719,12 +645,15 @@ class Chubby extends Node<Object> implements Bigtable {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: takeover(), in which s2 is cut off from Chubby and the master, and drawTakeover(run)
+// %% [markdown]
+// At 50 ms, we cut s2 off from Chubby and the master. Ann can still reach it.
+
+// %%
 Run<Node<?>> takeover() {
-    return cluster(1, Chubby::new).with(1, Gfs::new).with(1, Master::new).with(2, Server::new)
-            .names("Chubby", "GFS", "master", "s2", "s3").latency(constant(ms(2)))
-            .fault(new Fault.Cut(ms(50), seconds(1), List.of(3), List.of(0, 2), false)).client("Ann", ann -> {
+    var cutOff = new Fault.Cut(ms(50), seconds(1), List.of(3), List.of(0, 2), false);
+    return cluster(1, Chubby::new).with(1, Gfs::new).with(1, Master::new)
+            .with(2, Server::new).names("Chubby", "GFS", "master", "s2", "s3")
+            .latency(constant(ms(2))).fault(cutOff).client("Ann", ann -> {
                 ann.pause(ms(20));
                 ann.tell(Bigtable.S2, new Bigtable.Write("lamp", 30));
                 ann.pause(ms(165));
@@ -732,14 +661,6 @@ Run<Node<?>> takeover() {
                 ann.pause(ms(35));
                 ann.tell(Bigtable.S2, new Bigtable.Read("lamp"));
             }).run(ms(250));
-}
-distsys.see.StateTimeline drawTakeover(Run<Node<?>> run) {
-    Duration leaseEnd = ms(((Server) run.node(3)).leaseEnd);
-    return run.timeline().rows("s2", "Ann", "s3").states("lamp {memtable.lamp}").tone("down", "lamp")
-            .bar("s2", ms(4), leaseEnd, "holds its lease").bar("s2", leaseEnd, ms(250), "lease expired")
-            .message("Write", "set {value}").message("Ok", "ok").message("Read", "read").message("Value", "stale: {value}")
-            .tone("good", "holds").tone("down", "lease").tone("harm", "stale")
-            .title("s3 takes over from s2").subtitle("a bar with a price is a server's memtable");
 }
 
 // %%
@@ -795,8 +716,7 @@ double readsPerServer = blocksPerLink / 8; // servers per link
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction: the option closest to that limit
-reveal(scaling, readsPerServer > 850 ? "about 1,200, as before"
-        : readsPerServer > 380 ? "about 600" : readsPerServer > 76 ? "about 240" : "about 24")
+reveal(scaling, roughly(readsPerServer))
 
 // %% [markdown]
 // Figure 6 of the paper has these measurements, in values per second *per server*:

@@ -1,0 +1,212 @@
+package distsys.figures;
+
+import static distsys.Lab.cluster;
+import static distsys.Lab.constant;
+import static distsys.Lab.micros;
+import static distsys.Lab.ms;
+import static distsys.Lab.sketch;
+
+import distsys.Cluster;
+import distsys.Run;
+import distsys.Sketch;
+import distsys.algo.bigtable.Tablet;
+import distsys.algo.bigtable.Version;
+import distsys.model.Client;
+import distsys.model.Node;
+import distsys.see.StateTimeline;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** The pictures of "Bigtable". */
+public final class BigtableFigures {
+
+    private BigtableFigures() {}
+
+    /** A tablet that has a memtable, never compacts, and can list what it stores. */
+    public abstract static class Blank extends Tablet {
+
+        /** The memtable. */
+        protected final Map<String, Version> memory = new TreeMap<>();
+
+        @Override protected void minor() {}
+
+        @Override protected void major() {}
+
+        /** What the memory and each file hold, in words. */
+        public Map<String, String> contents() {
+            var places = new LinkedHashMap<>(Map.of("memory", words(memory.values())));
+            for (String file : files().names()) places.put(file, words(files().read(file)));
+            return places;
+        }
+
+        private String priceOf(String key) {
+            return Optional.ofNullable(read(key)).map(Version::value).orElse("nothing");
+        }
+    }
+
+    private static String words(Collection<Version> versions) {
+        return versions.stream().map(BigtableFigures::inWords).collect(Collectors.joining(", "));
+    }
+
+    private static String inWords(Version version) {
+        if (version == null) return "lost record";
+        return version.key() + " " + (version.deletes() ? "deleted" : version.value());
+    }
+
+    /** Whether every read was right, and what was stored after each step. */
+    public record Played(boolean correct, StateTimeline picture) {}
+
+    /**
+     * This server, and Ann, who takes a step every 10 ms.
+     *
+     * @param steps such as "set lamp 30", "delete lamp", "read lamp", "flush", "merge" or "crash";
+     *     "flush 3" and "merge 3" stop after three disk operations
+     */
+    public static Cluster<Node<?>> shop(Supplier<Blank> server, String... steps) {
+        var shop = cluster(1, server).names("memory").latency(constant(ms(2))).seed(4)
+                .client("Ann", ann -> {
+                    for (String step : steps) take(ann, step);
+                });
+        for (int i = 0; i < steps.length; i++) {
+            if (!steps[i].equals("crash")) continue;
+            shop = shop.crash(0, ms(10 * i), micros(10_000 * i + 9_900));
+        }
+        return shop;
+    }
+
+    private static boolean isCutShort(String step) {
+        return step.matches("(flush|merge) .+");
+    }
+
+    private static void take(Client ann, String step) {
+        if (isCutShort(step)) {
+            ann.tell(ann.node(0), new Tablet.PowerFails(Integer.parseInt(step.split(" ")[1])));
+        }
+        ann.pause(ms(1));
+        if (!step.equals("crash")) ann.tell(ann.node(0), requestOf(step));
+        ann.pause(ms(9));
+    }
+
+    private static Object requestOf(String step) {
+        String[] word = step.split(" ");
+        return switch (word[0]) {
+            case "set" -> new Tablet.Write(word[1], word[2]);
+            case "delete" -> new Tablet.Write(word[1], null);
+            case "read" -> new Tablet.Read(word[1]);
+            case "flush", "merge" -> new Tablet.Compact(word[0].equals("merge"));
+            default -> throw new IllegalArgumentException(
+                    "use set, delete, read, flush, merge or crash, not " + step);
+        };
+    }
+
+    /** Takes the steps of {@link #shop}, and draws what is stored after each. */
+    public static Played play(Supplier<Blank> server, String... steps) {
+        var bars = shop(server, steps).run().orThrow().timeline()
+                .between(ms(0), ms(10 * steps.length));
+        var stored = new LinkedHashMap<String, String[]>();
+        var prices = new HashMap<String, String>();
+        boolean correct = true;
+        for (int i = 0; i < steps.length; i++) {
+            var tablet = (Blank) shop(server, Arrays.copyOf(steps, i + 1)).run().node(0);
+            for (var place : tablet.contents().entrySet()) {
+                var held = stored.computeIfAbsent(place.getKey(),
+                        _ -> new String[steps.length + 1]);
+                held[i] = place.getValue();
+            }
+            String[] word = steps[i].split(" ");
+            String label = isCutShort(steps[i]) ? word[0] + " begins" : steps[i];
+            String tone = "work";
+            switch (word[0]) {
+                case "crash" -> stored.get("memory")[i] = null;
+                case "set" -> prices.put(word[1], word[2]);
+                case "delete" -> prices.remove(word[1]);
+                case "read" -> {
+                    String found = tablet.priceOf(word[1]);
+                    boolean right = found.equals(prices.getOrDefault(word[1], "nothing"));
+                    label = "read " + word[1] + ": " + found;
+                    tone = right ? "good" : "harm";
+                    correct &= right;
+                }
+                default -> {}
+            }
+            bars = bars.tone(tone, label);
+            if (word[0].equals("crash")) continue;
+            bars = bars.bar("Ann", ms(10 * i), ms(10 * i + 10), label);
+        }
+        String name = shop(server).run().node(0).getClass().getSimpleName();
+        return new Played(correct, withStorage(bars, stored)
+                .tone("harm", "lost").tone("fault", "crashed")
+                .title(name + (correct ? ": every read is right" : ": Ann gets a wrong answer"))
+                .subtitle("grey: what is stored after each step"));
+    }
+
+    /** @param stored by place, what it holds after each step, and a final null */
+    private static StateTimeline withStorage(StateTimeline bars, Map<String, String[]> stored) {
+        var lanes = new ArrayList<>(List.of("Ann"));
+        int files = 0;
+        for (var place : stored.entrySet()) {
+            boolean isTable = place.getKey().startsWith("table");
+            if (isTable) files++;
+            lanes.add(isTable ? "file " + files : place.getKey());
+            String[] held = place.getValue();
+            int from = 0;
+            for (int to = 1; to < held.length; to++) {
+                if (Objects.equals(held[from], held[to])) continue;
+                if (held[from] != null && !held[from].isEmpty()) {
+                    bars = bars.bar(lanes.getLast(), ms(10 * from), ms(10 * to), held[from])
+                            .tone("down", held[from]);
+                }
+                from = to;
+            }
+        }
+        return bars.rows(lanes.toArray(String[]::new));
+    }
+
+    /** The three lookups that lead to a row. */
+    public static Sketch lookupTree() {
+        return sketch("Three lookups lead to the lamp", "Chubby", "root", "m1 m2", "s1 s2 s3")
+                .subtitle("each arrow is a location that the client reads, and then follows")
+                .role("root", "root tablet").role("m1 m2", "METADATA tablet")
+                .role("s1 s2 s3", "tablet server")
+                .holds("Chubby", "where the root is").holds("root", "a–m: m1, n–z: m2")
+                .holds("m1", "a–f: s1, g–m: s2").holds("m2", "n–z: s3")
+                .holds("s1", "chair, desk").holds("s2", "lamp, mug").holds("s3", "rug, vase")
+                .arrow("Chubby", "root", "root", "Chubby says where the root tablet is.")
+                .arrow("root", "m1", "a–m", "The root says which METADATA tablet covers the lamp.")
+                .arrow("m1", "s2", "g–m", "That tablet says which server has the lamp.");
+    }
+
+    /** How s3 takes over from s2. It reads the servers' fields memtable and leaseEnd. */
+    public static StateTimeline drawTakeover(Run<?> run) {
+        var leases = run.spans("leaseEnd").stream()
+                .filter(span -> span.node().name().equals("s2")).toList();
+        Duration leaseEnd = ms(Long.parseLong(leases.getLast().get("leaseEnd")));
+        return run.timeline().rows("s2", "Ann", "s3").states("lamp {memtable.lamp}")
+                .tone("down", "lamp")
+                .bar("s2", ms(4), leaseEnd, "holds its lease")
+                .bar("s2", leaseEnd, ms(250), "lease expired")
+                .message("Write", "set {value}").message("Ok", "ok").message("Read", "read")
+                .message("Value", "stale: {value}")
+                .tone("good", "holds").tone("down", "lease").tone("harm", "stale")
+                .title("s3 takes over from s2")
+                .subtitle("a bar with a price is a server's memtable");
+    }
+
+    /** The option of the prediction that is closest to so many reads per second. */
+    public static String roughly(double reads) {
+        if (reads > 850) return "about 1,200, as before";
+        if (reads > 380) return "about 600";
+        return reads > 76 ? "about 240" : "about 24";
+    }
+}
