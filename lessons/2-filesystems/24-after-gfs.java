@@ -67,35 +67,16 @@ class FileTask extends Node<Object> {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: job(masters, megabytes, masterOf), requests(run), rate(run) in GB/s after a warm-up, tasks(run)
-Run<Node<?>> job(int masters, double megabytes, ToIntFunction<String> masterOf) {
-    return cluster(masters, () -> new MetadataMaster(0)).with(100, () -> new FileTask(megabytes, masterOf))
-            .latency(constant(micros(100))).run(ms(Math.max(100, (long) (32 * megabytes))));
-}
-List<String> requests(Run<Node<?>> run) {
-    return run.nodes().stream().flatMap(node -> node instanceof FileTask task ? task.opened.stream() : Stream.<String>empty()).toList();
-}
-double rate(Run<Node<?>> run) {
-    var finishes = run.events().stream().filter(e -> e.kind() == Kind.FIRE && e.type().equals("Done"))
-            .collect(Collectors.groupingBy(Event::node, Collectors.summarizingLong(Event::time))).values();
-    double bytes = 1e6 * ((FileTask) run.nodes().getLast()).megabytes;
-    return finishes.stream().mapToDouble(times -> bytes * (times.getCount() - 1) / (times.getMax() - times.getMin())).sum();
-}
-distsys.see.StateTimeline tasks(Run<Node<?>> run) {
-    var picture = run.timeline();
-    for (var span : run.spans("state"))
-        if (span.node().index() % 22 == 21 && span.from().compareTo(ms(75)) < 0)
-            picture = picture.bar("task " + (span.node().index() / 22 + 1), span.from(), Collections.min(List.of(span.to(), ms(75))),
-                    span.get("state").replace("\"", ""));
-    return picture.rows("task 1", "task 2", "task 3", "task 4").tone("wait", "waits").tone("good", "reads")
-            .between(ms(25), ms(75)).subtitle("4 of 100 tasks; the whole job reads %.1f GB/s".formatted(rate(run)));
-}
-
 // %% [markdown]
-// Our helper `job` runs a hundred such tasks, and `rate` measures how fast they read in total. `tasks` draws the opening picture.
+// `job` runs a hundred such tasks. Our helper `rate` measures how fast they read in total, and `tasks` draws the opening picture.
 
 // %%
+Run<Node<?>> job(int masters, double megabytes, ToIntFunction<String> masterOf) {
+    return cluster(masters, () -> new MetadataMaster(0))
+            .with(100, () -> new FileTask(megabytes, masterOf))
+            .latency(constant(micros(100)))
+            .run(ms(Math.max(100, (long) (32 * megabytes))));
+}
 double small = 1, large = 64;                        // MB per file
 var oneMaster = job(1, small, name -> 0);            // one master: number 0
 var largeFiles = job(1, large, name -> 0);
@@ -130,8 +111,7 @@ byRange.queues().at(ms(60)).title("Requests that wait at each master")
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from these runs
-double gain = rate(byRange) / rate(oneMaster);
-reveal(eight, gain < 1.5 ? "nothing" : gain < 5 ? "about 3 times as much" : "8 times as much")
+reveal(eight, howMuchMore(rate(byRange) / rate(oneMaster)))
 
 // %% [markdown]
 // Every name begins with `pages/`, so one master gets the whole queue, while seven have nothing to do.
@@ -167,7 +147,9 @@ class NameRanges {
 // %%
 int splits = 3;
 var ranges = new NameRanges();
-for (int i = 0; i < splits; i++) ranges.splitBusiest(requests(oneMaster));
+var requests = oneMaster.nodesOf(FileTask.class).stream()
+        .flatMap(task -> task.opened.stream()).toList();
+for (int i = 0; i < splits; i++) ranges.splitBusiest(requests);
 System.out.println("ranges are cut at " + ranges.starts.tailMap("", false).keySet());
 var bySplitting = job(splits + 1, 1, ranges::masterOf);
 tasks(bySplitting).title("The same job with " + (splits + 1) + " ranges")
@@ -185,16 +167,7 @@ tasks(bySplitting).title("The same job with " + (splits + 1) + " ranges")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the architecture of Colossus
-sketch("Colossus divides the master’s work among curators, Bigtable and custodians", "client", "curator D1 D2", "Bigtable custodian")
-        .icon("client", "person")
-        .subtitle("a sketch of one write, with two of the many D servers")
-        .role("client", "a library").role("curator custodian", "one of many").role("Bigtable", "on many servers").role("D1 D2", "disks")
-        .arrow("client", "curator", "create", "To create or open a file, the client asks one of many curators.")
-        .arrow("curator", "Bigtable", "metadata", "The curator reads and writes the file’s metadata in Bigtable.")
-        .arrow("curator", "client", "locations", "It tells the client which D servers to use.")
-        .arrow("client", "D1", "data", "The client cuts the data into pieces, and sends each directly to a D server.")
-        .arrow("client", "D2", "data", "Other servers get redundant pieces, so that a failed disk loses nothing.")
-        .arrow("custodian", "D2", "repair", "In the background, custodians rebuild lost pieces and balance disk space.")
+colossus()
 
 // %% [markdown]
 // The *D servers* store the data, as chunkservers did. The master's work is divided three ways: Bigtable stores the metadata, *curators*
@@ -255,20 +228,11 @@ predict(age, "", "10 minutes", "20 minutes", "30 minutes", "40 minutes")
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, for pages that arrive evenly during a run
-double[] crawledAt = {2, 6, 10, 14, 18};
-double[] delays = Arrays.stream(crawledAt).map(minute -> 2 * 20 - minute).toArray();
-reveal(age, Math.round(Arrays.stream(delays).average().orElseThrow()) + " minutes")
+reveal(age, Math.round(meanDelay(20)) + " minutes")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a page that is crawled halfway through a run
-cluster(1, () -> new MetadataMaster(0)).run().timeline()
-        .bar("MapReduce", ms(0), seconds(1_200), "run 1 reads all pages: 20 min")
-        .bar("MapReduce", seconds(1_200), seconds(2_400), "run 2 reads them all again: 20 min")
-        .bar("Ann’s edit", seconds(600), seconds(2_400), "crawled, but not in the index: 30 min")
-        .bar("Ann’s edit", seconds(2_400), seconds(3_000), "in the index")
-        .tone("work", "run").tone("wait", "crawled").tone("good", "in the")
-        .rows("MapReduce", "Ann’s edit").between(ms(0), seconds(3_000))
-        .title("Ann’s edit is too late for run 1, and must wait until run 2 ends").subtitle("a sketch")
+tooLateForRunOne()
 
 // %% [markdown]
 // On average a page waits for half of the current run, and then for the whole of the next: 10 + 20 = 30 minutes.
@@ -309,28 +273,14 @@ class TeaCounter extends WordCounter {
     @Override protected int count(String word) { return counts.getOrDefault(word, 0); }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: crawl(machine, pages…) delivers the pages in that order; tea(run) is the final count; counting(run) draws it
-Cluster<Node<?>> crawl(Supplier<TeaCounter> machine, Page... pages) {
-    return cluster(2, machine).with(1, () -> new Crawler(2, List.of(pages), List.of()))
-            .names("count", "page", "crawler").latency(constant(ms(10)));
-}
-int tea(Run<Node<?>> run) { return ((TeaCounter) run.node(0)).count("tea"); }
-distsys.see.StateTimeline counting(Run<Node<?>> run, Page newest) {
-    int right = newest.times("tea");
-    return run.timeline().rows("page", "count").states("tea = {counts.tea} | v{pages.last.version}: {pages.last.text}")
-            .message("Add", "add {delta.by}").messages(e -> e.kind() == Kind.DROP && e.type().equals("Ok") ? "ack" : "")
-            .tone(tea(run) == right ? "good" : "harm", "tea = " + tea(run)).between(ms(45), ms(180))
-            .title("The count ends at " + tea(run)).subtitle("Ann’s page now says “" + newest.text() + "”");
-}
-
 // %%
 var v1 = new Page("ann.org", 1, "tea tea tea");
 var v2 = new Page("ann.org", 2, "tea milk");
+int tea(Run<Node<?>> run) { return ((TeaCounter) run.node(0)).count("tea"); }
 // Our helper crawl delivers the pages in this order; tea(run) is the final count.
 ruleSwitch(1, () -> crawl(TeaCounter::new, v1, v2).run(ms(180)))
         .check("the count is right", run -> tea(run) == v2.times("tea"))
-        .show(run -> counting(run, v2))
+        .show(run -> counting(run, tea(run), v2))
 
 // %% [markdown]
 // One lane shows the stored page, and the other the count. Without the rule, Ann deletes two teas and the count goes *up*. With
@@ -410,7 +360,7 @@ class NewestOnly extends TeaCounter {
 }
 ruleSwitch(2, () -> crawl(NewestOnly::new, v2, v1).run(ms(180)))
         .check("the count is right", run -> tea(run) == v2.times("tea"))
-        .show(run -> counting(run, v2))
+        .show(run -> counting(run, tea(run), v2))
 
 // %% [markdown]
 // Without the rule, the index goes back to a text that Ann has replaced. With it, version 1 is never counted at all. That does no harm,
@@ -445,7 +395,7 @@ Run<Node<?>> ackLost() {                             // cuts off the count's mac
 }
 ruleSwitch(3, () -> ackLost())
         .check("the count is right", run -> tea(run) == v2.times("tea"))
-        .show(run -> counting(run, v2))
+        .show(run -> counting(run, tea(run), v2))
 
 // %% [markdown]
 // Without the rule, "tea" occurs −1 times on the web. Could we reuse rule 2 here, and ignore any delta that is not the newest? No: a new
@@ -522,12 +472,13 @@ grade("24-word-count", MyCounter.class)
 {
     assert Math.abs(rate(largeFiles) - 12.5) < 0.1 && Math.abs(rate(oneMaster) - 4) < 0.05 : rate(largeFiles) + ", " + rate(oneMaster);
     assert rate(job(1, 4, name -> 0)) > 12 && rate(job(1, 2, name -> 0)) < 8.1 : "the knee";
+    double gain = rate(byRange) / rate(oneMaster);
     assert Math.abs(gain - 1) < 0.01 : gain;
     assert rate(job(8, 1, name -> Division.HASH.master(name, 8))) > 2.8 * rate(oneMaster) : "hashing";
     assert rate(bySplitting) > 11.5 && ranges.starts.subMap("pages/", "pages0").size() == 3 : rate(bySplitting);
     assert 1e15 / 64e6 * 128 == 2e9 && 1e15 / 1e6 * 128 == 128e9 : "memory";
     assert Math.round(1e18 * Math.pow(128e-6, 2) / 1e9) == 16 && Math.round(1e18 * Math.pow(128e-6, 3) / 1e6) == 2 : "levels";
-    assert Arrays.stream(delays).average().orElseThrow() == 30 : "the mean delay";
+    assert meanDelay(20) == 30 : "the mean delay";
     assert tea(crawl(TeaCounter::new, v1, v2).run(ms(180))) == 1 && tea(ackLost()) == 1 : "with the rules";
     assert tea(crawl(TeaCounter::new, v2, v1).run(ms(180))) == 3 && tea(crawl(NewestOnly::new, v2, v1).run(ms(180))) == 1 : "rule 2";
     assert tea(crawl(NewestOnly::new, v1, v2).partition(ms(105), ms(115), 0).run(ms(180))) == -1 : "rule 3";
@@ -593,16 +544,7 @@ assert tea(crawl(TeaCounter::new, v1, v2).run(ms(180))) == 4 : "rule 1";
 
 // %% jupyter={"source_hidden": true}
 // Drawing: one transaction
-sketch("Step 5 alone decides whether the transaction has happened", "oracle", "client", "A B")
-        .icon("client", "person")
-        .subtitle("a sketch; each step on a row is atomic, and replies are not shown")
-        .role("oracle", "issues timestamps").role("client", "a worker").role("A", "primary").role("B", "secondary")
-        .arrow("oracle", "client", "start = 1", "The client gets a start timestamp, and does its reads.")
-        .arrow("client", "A", "prewrite", "Phase 1: it stores the new value and a lock in the primary, unless there is a conflict.")
-        .arrow("client", "B", "prewrite", "It does the same in every other cell. These locks point to the primary.")
-        .arrow("oracle", "client", "commit = 2", "Holding all the locks, it gets a commit timestamp.")
-        .arrow("client", "A", "commit", "Phase 2: if the primary’s lock is still there, a write record replaces it: the commit point.")
-        .arrow("client", "B", "commit", "Write records replace the other locks.")
+oneTransaction()
 
 // %% [markdown]
 // Here is what each step adds. The old values, A canonical and B duplicate, stay in the table under timestamp 0.
@@ -774,21 +716,17 @@ class Transaction implements Messages {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: node numbers; a table with the rows A and B; what the clients logged
-int A = 1, B = 2, WRITER = 3;
-Cluster<Node<?>> twoPages() {
-    return cluster(1, Oracle::new).with(1, () -> new RowServer("canonical")).with(1, () -> new RowServer("duplicate"))
-            .names("oracle", "A", "B").latency(constant(ms(5)));
-}
-List<String> logged(Run<?> run) {
-    return run.events().stream().filter(e -> e.kind() == Kind.LOG).map(e -> e.payload().replace("\"", ""))
-            .map(line -> line.substring(line.indexOf("text=") + 5, line.length() - 1)).toList();
-}
-
 // %% [markdown]
 // Press **Play** to run the transaction from above. The still picture numbers the messages from the first prewrite to the commit point.
 // There, A has its write record, shown as 2:1 (commit timestamp 2, start timestamp 1), and B still has its lock.
+
+// %%
+int A = 1, B = 2, WRITER = 3;                                    // node numbers
+Cluster<Node<?>> twoPages() {
+    return cluster(1, Oracle::new).with(1, () -> new RowServer("canonical"))
+            .with(1, () -> new RowServer("duplicate"))
+            .names("oracle", "A", "B").latency(constant(ms(5)));
+}
 
 // %%
 void makeBCanonical(Client client) {
