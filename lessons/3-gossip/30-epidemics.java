@@ -16,9 +16,7 @@ lesson("30-epidemics", "0.1")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: news spreads among a thousand nodes
-var outbreak = cluster(1_000, Rumour::new).withoutFields().run(seconds(24));
-outbreak.population("{hot?has heard:has not heard}").subtitle("once a second, each node that has heard it tells a random node")
-        .title("News from one node reaches all 1,000 in about %d seconds".formatted(Rumour.lastCycle(outbreak.nodes())))
+newsSpreads()
 
 // %% [markdown]
 // Each dot is a node, and at first only one of them has the news. Press **Play**, and watch it spread like an infection, until the curve of
@@ -38,17 +36,6 @@ outbreak.population("{hot?has heard:has not heard}").subtitle("once a second, ea
 //
 // Random calls seem a careless way to deliver news. Why shouldn't the first node simply send it to all the others, by **direct mail**?
 // Let's try both methods on a bad day, when the network loses a third of all messages, and a hundred of the thousand nodes are down.
-
-// %% jupyter={"source_hidden": true}
-// Helpers and drawing: crash the last nodes of a cluster; show whom direct mail and gossip reach
-List<Fault.Crash> crashLast(int count, int n) {
-    return IntStream.range(Math.max(1, n - count), n).mapToObj(i -> new Fault.Crash(ms(1), null, i)).toList();
-}
-Shown showWhoHears(Run<?> mail, Run<?> gossip) {
-    String state = "{knows?has heard:has not heard}";
-    return mail.population(state, seconds(1)).beside(gossip.population(state, seconds(1)), "Direct mail", "Gossip")
-            .title("Which method gets the news to every running node?");
-}
 
 // %%
 class Gossiping extends Node<String> {
@@ -147,35 +134,11 @@ class Site extends Node<Object> {
 // Do we really need the versions? Without the line marked `RULE 1`, a node simply believes whatever it heard last. Let Ann write *milk*,
 // and replace it with *tea* five seconds later.
 
-// %% jupyter={"source_hidden": true}
-// Helpers and drawing: a client writes at a given time; each node's value over time, with a callout where it goes wrong
+// %%
 void writeAt(Client client, Duration time, int node, String value) {
     if (client.now().compareTo(time) < 0) client.pause(time.minus(client.now()));
     client.tell(client.node(node), new Site.Write(value));
 }
-List<String> finalValues(Run<?> run) {
-    return run.nodes().stream().filter(n -> n instanceof Site).map(n -> ((Site) n).value).distinct().sorted().toList();
-}
-String ending(Run<?> run) {
-    var values = finalValues(run);
-    return values.size() == 1 ? "At the end, every node holds “" + values.getFirst() + "”" : "At the end, the nodes disagree: " + values;
-}
-Shown showValues(Run<?> run, String rival, String afterTea, String callout) {    // points at the first afterTea at a node that held tea
-    var picture = run.timeline().states("{value} v{version.number}").follow("tea", rival)
-            .title(ending(run)).subtitle("each node's value over time; v1 means version number 1");
-    var hasHeldTea = new HashSet<NodeId>();
-    for (Span span : run.spans("value")) {
-        if (span.is(afterTea) && hasHeldTea.contains(span.node()))
-            return picture.violation(e -> span.node().equals(e.node()) && e.time() == span.from().toNanos(), callout);
-        if (span.is("tea")) hasHeldTea.add(span.node());
-    }
-    return picture;
-}
-Shown showWrites(Run<?> run) { return showValues(run, "milk", "none", "an old value wipes out tea"); }
-Shown showDeletion(Run<?> run) { return showValues(run, "deleted", "tea", "the deleted value is back"); }
-Shown showConflict(Run<?> run) { return showValues(run, "coffee", "coffee", "Ann's acknowledged write is overwritten"); }
-
-// %%
 Run<?> twoWrites() {
     return cluster(4, Site::new).seed(1).client("Ann", ann -> {
         writeAt(ann, seconds(0), 0, "milk");       // at node n0
@@ -305,49 +268,12 @@ grade("30-anti-entropy", Gossiper.class)
 var tenfold = "Ten times as many nodes: how many rounds instead of 18?";
 predict(tenfold, "", "180", "36", "24", "18")
 
-// %% jupyter={"source_hidden": true}
-// Helper: spread(how, n, seed) counts rounds without simulating messages; all calls see the state at the start of their round
-double[] spread(Exchange how, int n, int seed) {     // infected nodes, by round
-    var dice = Keyed.stream(seed, n, 0);             // random numbers
-    var infected = BitSet.valueOf(new byte[] {1});   // at first, only node 0
-    var counts = DoubleStream.builder().add(infected.cardinality());
-    while (infected.cardinality() < n) {
-        var before = (BitSet) infected.clone();
-        for (int caller = 0; caller < n; caller++) {
-            int partner = (caller + 1 + dice.nextInt(n - 1)) % n;
-            if (how.pushes() && before.get(caller)) infected.set(partner);
-            if (how.pulls() && before.get(partner)) infected.set(caller);
-        }
-        counts.add(infected.cardinality());
-    }
-    return counts.build().toArray();
-}
-
-// %% jupyter={"source_hidden": true}
-// Helpers and drawing: the mean number of rounds until every node has the update, by cluster size
-String nameOf(Exchange how) { return how.name().toLowerCase().replace('_', '-'); }
-double rounds(Exchange how, double n) {
-    return IntStream.rangeClosed(1, n > 1_000 ? 8 : 40).map(seed -> spread(how, (int) n, seed).length - 1).average().getAsDouble();
-}
-Chart measureRounds(double... sizes) {
-    var chart = chart("How many rounds does an update need to reach every node?")
-            .subtitle("means of 40 runs (8 runs for more than 1,000 nodes)").x("nodes").logX().y("rounds").yFrom(0);
-    for (var how : Exchange.values()) {
-        double[] means = Arrays.stream(sizes).map(n -> rounds(how, n)).toArray();
-        chart.line(nameOf(how), sizes, means);
-        if (how != Exchange.PUSH) continue;
-        for (int i = 0; i < sizes.length; i++) chart.label(sizes[i], means[i], Math.round(means[i]) + " rounds");
-    }
-    return chart;
-}
-
 // %%
 measureRounds(10, 100, 1_000, 10_000)      // for clusters of these sizes
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction: the option closest to the measured mean
-double tenThousand = rounds(Exchange.PUSH, 10_000);
-reveal(tenfold, "" + Stream.of(180, 36, 24, 18).min(Comparator.comparingDouble(option -> Math.abs(option - tenThousand))).get())
+reveal(tenfold, closestOption(rounds(Exchange.PUSH, 10_000)))
 
 // %% [markdown]
 // Follow the top line. Each time the cluster grows tenfold, push needs only about six more rounds.
@@ -572,27 +498,11 @@ showConflict(conflict(4))
 
 // %% jupyter={"source_hidden": true}
 // Drawing: one update reaches B by push and C by pull
-sketch("One update reaches B by push, and C by pull", "client", "A B C")
-        .icon("client", "person")
-        .subtitle("every site has its own copy; at first, all hold milk with timestamp 3").role("A B C", "site")
-        .arrow("client", "A", "Write(tea)", "A client writes at any site. A stores tea, with its clock's time: 8.")
-        .arrow("A", "client", "WriteOk", "A acknowledges without asking any other site.")
-        .arrow("A", "B", "Call(tea, 8)", "In its next round, A happens to call B. As 8 is greater than 3, B takes tea: a push.")
-        .arrow("C", "B", "Call(milk, 3)", "C happens to call B too. As 3 is less than 8, B keeps tea.")
-        .arrow("B", "C", "Reply(tea, 8)", "B sends its newer value back, and C takes it: a pull.")
+pushThenPull()
 
 // %% [markdown]
 // Press **Play** to watch *tea* spread among four sites. A `Call` that carries tea is a push, and a `Reply` is a pull. Calls from sites
 // that have no value yet are drawn as dots, and only in the animation.
-
-// %% jupyter={"source_hidden": true}
-// Helper: exchanges(run) draws the pushes and pulls
-ClusterView exchanges(Run<?> run) {
-    return run.view().colour("value").rows().timers("Round").routine("Call none").follow("tea", "coffee").title(ending(run))
-            .label("Call none", "Call").label("Call", "push {value}").label("Reply", "pull {value}").label("Write", "write {value}")
-            .note("Write", "The client writes {value} at one site.").note("Call none", "A site with no value calls a random partner.")
-            .note("Call", "A site offers {value} to a random partner.").note("Reply", "A site that called gets {value} in the reply.");
-}
 
 // %%
 var normal = cluster(4, Site::new).seed(8)
@@ -604,16 +514,6 @@ exchanges(normal)
 // spread has two phases: each curve below climbs, then levels off. On this logarithmic axis, a straight climb means growth by a steady
 // factor.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: steps(ys) numbers a chart's values; curves(n) draws one run of each method
-double[] steps(double[] ys) { return IntStream.range(0, ys.length).asDoubleStream().toArray(); }
-Chart curves(int n) {
-    var chart = chart("One update spreads among %,d sites".formatted(n)).subtitle("each line ends when every site has the update")
-            .x("round").xFrom(0).xTo(26).y("infected sites").logY();
-    for (var how : Exchange.values()) { double[] ys = spread(how, n, 1); chart.line(nameOf(how), steps(ys), ys); }
-    return chart;
-}
-
 // %%
 int usualSize = 1_000;
 knob("sites", List.of(usualSize / 10, usualSize, usualSize * 10), n -> curves(n))
@@ -624,38 +524,6 @@ knob("sites", List.of(usualSize / 10, usualSize, usualSize * 10), n -> curves(n)
 // Pull can be slow to start, as it is here with 1,000 sites, because in some rounds no site happens to call the first one.
 //
 // To see the end of the spread, let push and pull race each other.
-
-// %% jupyter={"source_hidden": true}
-// Helpers: Caller, a site that only pushes or only pulls; race(n, seed) draws a run of each
-class Caller extends Node<String> {
-    final boolean pulls;
-    boolean knows = id().index() == 0, knew;                 // knew: at the start of this round
-
-    Caller(boolean pulls) { this.pulls = pulls; }
-
-    @Override protected void start() { after(ms(500), "round"); }
-
-    @Override protected void receive(NodeId from, String msg) {
-        if (msg.equals("news")) knows = true;
-        if (msg.equals("ask") && knew) send(from, "news");
-        if (!msg.equals("round")) return;
-        knew = knows;
-        if (pulls != knew) send(anyPeer(), pulls ? "ask" : "news");
-        after(seconds(1), "round");
-    }
-}
-Shown race(int n, int seed) {
-    var runs = Stream.of(false, true).map(pulls -> cluster(n, () -> new Caller(pulls)).seed(seed).withoutFields().events(100 * n)
-            .probe("left", seconds(1), all -> all.stream().filter(site -> !site.knows).count()).run(seconds(28))).toList();
-    double[] push = runs.get(0).series("left").values(), pull = runs.get(1).series("left").values();
-    int end = IntStream.range(0, push.length).filter(i -> push[i] == 0 || pull[i] == 0).findFirst().orElse(push.length - 1);
-    var dots = runs.stream().map(run -> run.population("{knows?has heard:has not heard}", seconds(1))).toList();
-    return dots.get(0).beside(dots.get(1), "Push", "Pull")
-            .title("After %d rounds, push has %,.0f of %,d sites left to reach, and pull has %,.0f"
-                    .formatted(end + 1, push[end], n, pull[end]))
-            .subtitle("one round per second; on average, push takes %.0f rounds and pull %.0f"
-                    .formatted(rounds(Exchange.PUSH, n), rounds(Exchange.PULL, n)));
-}
 
 // %%
 var pushAndPull = race(1_000, 1);        // one run of each: 1,000 sites, seed 1
@@ -755,28 +623,11 @@ few.timeline("state").title("The rumour has reached "
 //
 // Each additional update per site divides the residue by e, but no amount of traffic makes it certain to be zero.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: measure(n, k) gives residue (%), traffic and delay as means of six runs; residueChart(…) draws them beside the paper's table 1
-double[] measure(int n, int k) {
-    var runs = cluster(n, () -> new Monger(k)).withoutFields().until(seconds(28))
-            .probe("heard", seconds(1), all -> all.stream().filter(site -> site.heard).count()).seeds(1, 6).map(run -> {
-        double[] heard = run.series("heard").values();
-        double reached = heard[heard.length - 1], calls = run.nodes().stream().mapToInt(site -> site.calls).sum();
-        return new double[] {100 * (1 - reached / n), calls / n, Arrays.stream(heard).filter(h -> h < reached).count()};
-    });
-    return IntStream.range(0, 3).mapToDouble(i -> runs.stream().mapToDouble(run -> run[i]).average().getAsDouble()).toArray();
-}
-double[] column(List<double[]> rows, int i) { return rows.stream().mapToDouble(row -> row[i]).toArray(); }
-Chart residueChart(List<double[]> rows) {
-    var missed = rows.stream().filter(row -> row[0] > 0).toList();           // a logarithmic axis has no zero
-    return chart("Residue against traffic").subtitle("push; one point for each k, mean of 6 runs; a residue of zero is not drawn")
-            .x("traffic m (updates sent per site)").y("residue s (% of sites)").logY()
-            .points("Monger", column(missed, 1), column(missed, 0))
-            .paperPoints("paper, k = 1 to 5", new double[] {1.7, 3.3, 4.5, 5.6, 6.7}, new double[] {18, 3.7, 1.1, 0.36, 0.12})
-            .paper("s = e^−m", new double[] {1, 7}, new double[] {100 * Math.exp(-1), 100 * Math.exp(-7)});
-}
-
 // %%
+RumourCost measure(int n, int k) {
+    var sites = cluster(n, () -> new Monger(k));
+    return meanOfSixRuns(sites, site -> site.heard, site -> site.calls);
+}
 var byK = Stream.of(1, 2, 3, 4, 5).map(k -> measure(1_000, k)).toList();
 residueChart(byK)
 
@@ -817,20 +668,12 @@ class Repairing extends Monger {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: thousandOf(site) runs 1,000 such sites for 90 rounds; backstop(alone, backed) draws two of those runs
-Run<Monger> thousandOf(Supplier<Monger> site) {
-    return cluster(1_000, site).withoutFields().probe("lack", seconds(1), all -> all.stream().filter(s -> !s.heard).count())
-            .run(seconds(90));
-}
-long missedIn(Run<Monger> run) { return run.nodes().stream().filter(site -> !site.heard).count(); }
-Shown backstop(Run<Monger> alone, Run<Monger> backed) {
-    String state = "{heard?has heard:has not heard}";
-    return alone.population(state).beside(backed.population(state), "Rumour alone", "With anti-entropy").subtitle("one round per second")
-            .title("The rumour alone misses %d sites; with anti-entropy, it misses %d".formatted(missedIn(alone), missedIn(backed)));
-}
-
 // %%
+Run<Monger> thousandOf(Supplier<Monger> site) {
+    return cluster(1_000, site).withoutFields()
+        .probe("lack", seconds(1), all -> all.stream().filter(s -> !s.heard).count())
+        .run(seconds(90));
+}
 var rumourOnly = thousandOf(() -> new Monger(1));
 var withRepair = thousandOf(() -> new Repairing(1, 20));   // k, then every
 backstop(rumourOnly, withRepair)
@@ -859,56 +702,13 @@ backstop(rumourOnly, withRepair)
 // A gossiping site makes one call and receives about one, whatever n is. In return, news takes about log n rounds to reach it, whereas a
 // node that polls the store gets it after half a second on average.
 
-// %% jupyter={"source_hidden": true}
-// Helper: Poller, a node that asks a Raft cluster for the value once a second
-class Poller extends Node<Object> {
-    int server = 0;
-    Object value = "none";
-
-    @Override protected void start() { after(random().delay(ms(0), seconds(1)), "poll"); }
-
-    @Override protected void receive(NodeId from, Object msg) {
-        switch (msg) {
-            case String _ -> { send(members().get(server), new Raft.Get("config")); after(seconds(1), "poll"); }
-            case Raft.Value(Object latest) -> value = latest;
-            case Raft.NotLeader(NodeId leader) when leader != null -> server = leader.index();
-            default -> {}
-        }
-    }
-}
-
-// %% jupyter={"source_hidden": true}
-// Helpers: system(servers, n), in which the value changes at 5 s (0 servers: gossip); price(…), its mean staleness and its peak load
-Cluster<Node<?>> system(int servers, int n) {
-    if (servers == 0) return cluster(n, Site::new).client("admin", c -> writeAt(c, seconds(5), 0, "new"));
-    var calm = Options.ALL.withReads(Options.Reads.LEASE).withHeartbeat(ms(250)).withElectionTimeout(seconds(1), seconds(2));
-    return cluster(servers, () -> new Raft(calm)).with(n, Poller::new)
-            .client("admin", c -> { c.pause(seconds(5)); new RaftClient(c, servers).put("config", "new"); });
-}
-boolean isFresh(Node<?> n) { return n instanceof Poller p && "new".equals(p.value) || n instanceof Site s && s.value.equals("new"); }
-double[] price(int servers, int n) {
-    var run = system(servers, n).withoutFields().keeping(500_000)
-            .probe("fresh", ms(100), all -> all.stream().filter(node -> isFresh(node)).count()).run(seconds(15));
-    double stale = Arrays.stream(run.series("fresh").values()).skip(50).map(fresh -> 0.1 * (1 - fresh / n)).sum();
-    var messages = run.events().stream().filter(e -> (e.kind() == Kind.SEND || e.kind() == Kind.DELIVER) && e.time() >= 5e9)
-            .collect(Collectors.groupingBy(Event::node, Collectors.counting()));
-    return new double[] {stale, Collections.max(messages.values()) / 10.0};
-}
-
-// %% jupyter={"source_hidden": true}
-// Helper: priceList(n), the three systems side by side
-String priceList(int n) {
-    var text = new StringBuilder("%-14s%20s%34s".formatted(n + " nodes", "stale, on average", "messages/s at the busiest node"));
-    for (int servers : List.of(0, 1, 5)) {
-        double[] price = price(servers, n);
-        String name = servers == 0 ? "gossip" : servers == 1 ? "one store" : "consensus";
-        text.append("\n%-14s%18.1f s%,34.0f".formatted(name, price[0], price[1]));
-    }
-    return text + "\n";
-}
-
 // %%
-for (int n : List.of(10, 1_000)) System.out.println(priceList(n));
+Price gossipPrice(int n) {                     // the value changes at 5 s
+    var sites = cluster(n, Site::new)
+            .client("admin", c -> writeAt(c, seconds(5), 0, "new"));
+    return price(sites, n, node -> node instanceof Site s && s.value.equals("new"));
+}
+for (int n : List.of(10, 1_000)) System.out.println(priceList(n, gossipPrice(n)));
 
 // %% [markdown]
 // A store could also notify its readers instead of being polled, but it would then have to keep track of all of them. And we count
@@ -940,25 +740,6 @@ for (int n : List.of(10, 1_000)) System.out.println(priceList(n));
 //
 // The sites compare the top hash, and descend only into parts whose hashes differ. To find one changed item among 1,000, they send
 // 1 + 16 + 16 hashes, and then a digest of about four keys.
-
-// %% jupyter={"source_hidden": true}
-// Helpers: kilobytes(how, changes) reconciles two copies of 1,000 items with the library's three methods; costChart(changes) draws that
-double kilobytes(Reconciliation how, double changes) {
-    var one = new Database();
-    for (int i = 0; i < 1_000; i++) one.put("key" + i, "value" + i, NodeId.of(0));
-    var other = one.copy();
-    for (int i = 0; i < changes; i++) (i % 2 == 0 ? one : other).put("key" + i, "new" + i, NodeId.of(i % 2));
-    return how.reconcile(one, other).bytes() / 1_000.0;
-}
-Chart costChart(double... changes) {
-    var chart = chart("What one anti-entropy call sends").subtitle("two copies of 1,000 small items")
-            .x("items that differ").logX().y("data sent (kB)").logY();
-    var names = List.of("whole database", "digest", "Merkle tree");
-    for (var how : Reconciliation.values()) {
-        chart.line(names.get(how.ordinal()), changes, Arrays.stream(changes).map(c -> kilobytes(how, c)).toArray());
-    }
-    return chart;
-}
 
 // %%
 costChart(1, 10, 100, 1_000)                   // items that differ
@@ -1192,7 +973,7 @@ distsys.levels.Levels.named("tidying-up")
 {
     double[] alone = rumourOnly.series("lack").values(), backed = withRepair.series("lack").values();
     Run<?> deleted = deletion(10), torn = conflict(4);
-    assert outbreak.nodes().stream().allMatch(Rumour::knows) : "the opening picture";
+    assert outbreak().nodes().stream().allMatch(Rumour::knows) : "the opening picture";
     assert showDeletion(deleted).text().contains("is back") && !showDeletion(deletion(18)).text().contains("is back") : "resurrection";
     assert showConflict(torn).text().contains("is overwritten") && !showWrites(twoWrites()).text().contains("wipes out") : "callouts";
     var annIsLater = cluster(4, Site::new).latency(constant(ms(5)))
@@ -1208,7 +989,7 @@ distsys.levels.Levels.named("tidying-up")
     assert finalValues(deletion(5)).equals(List.of("tea")) : "removing is not enough";
     assert torn.trace().ofKind(Kind.SEND).stream().filter(e -> e.to().index() >= 4).count() == 2 : "two acknowledgements";
     assert finalValues(normal).equals(List.of("tea")) && normal.sent("Reply") > 0 : finalValues(normal);
-    double thousand = rounds(Exchange.PUSH, 1_000);
+    double thousand = rounds(Exchange.PUSH, 1_000), tenThousand = rounds(Exchange.PUSH, 10_000);
     assert Math.abs(thousand - 18) < 1 && Math.abs(tenThousand - 24) < 1 : thousand + " and " + tenThousand;
     assert rounds(Exchange.PUSH_PULL, 1_000) < rounds(Exchange.PULL, 1_000) && rounds(Exchange.PULL, 1_000) < thousand : "push is slowest";
     assert pushAndPull.text().contains("pull has 0.") && !pushAndPull.text().contains("push has 0 ") : pushAndPull;
@@ -1218,9 +999,9 @@ distsys.levels.Levels.named("tidying-up")
     assert few.nodes().stream().noneMatch(s -> s.state == Monger.State.INFECTIVE) && few.nodes().stream().anyMatch(s -> !s.heard) : "few";
     double[][] table1 = {{18, 1.7}, {3.7, 3.3}, {1.1, 4.5}, {0.36, 5.6}, {0.12, 6.7}};
     for (int i = 0; i < 5; i++) {
-        double[] ours = byK.get(i);
-        assert Math.abs(ours[0] - table1[i][0]) < 0.15 * table1[i][0] + 0.1 && Math.abs(ours[1] - table1[i][1]) < 0.12
-                && Math.abs(ours[2] - 17) < 1.6 : byK.stream().map(Arrays::toString).toList();
+        RumourCost ours = byK.get(i);
+        assert Math.abs(ours.residue() - table1[i][0]) < 0.15 * table1[i][0] + 0.1 && Math.abs(ours.traffic() - table1[i][1]) < 0.12
+                && Math.abs(ours.delay() - 17) < 1.6 : byK;
     }
     for (int k = 1; k <= 2; k++) {
         double s = 0;
@@ -1236,9 +1017,9 @@ distsys.levels.Levels.named("tidying-up")
     assert finalValues(deleted).equals(List.of("tea")) && finalValues(deletion(18)).equals(List.of("none")) : finalValues(deleted);
     assert deleted.spans("value").stream().filter(s -> s.get("value").contains("deleted"))
             .map(Span::node).distinct().count() == 3 : "spread";
-    double[] gossip = price(0, 1_000), store = price(1, 1_000), raft = price(5, 1_000);
-    assert gossip[0] > 3 && gossip[1] < 5 : Arrays.toString(gossip);
-    assert store[0] < 0.6 && raft[0] < 0.6 && store[1] > 1_900 && raft[1] > 1_900 : Arrays.toString(store) + Arrays.toString(raft);
+    Price gossip = gossipPrice(1_000), store = storePrice(1, 1_000), raft = storePrice(5, 1_000);
+    assert gossip.stale() > 3 && gossip.load() < 5 : gossip;
+    assert store.stale() < 0.6 && raft.stale() < 0.6 && store.load() > 1_900 && raft.load() > 1_900 : store + " and " + raft;
     assert Math.round(100 * (Math.pow(0.8, 5) + 5 * Math.pow(0.8, 4) * 0.2 + 10 * Math.pow(0.8, 3) * 0.04)) == 94 : "three of five";
     assert finalValues(torn).equals(List.of("coffee")) : finalValues(torn);
 
