@@ -18,23 +18,8 @@ import distsys.run.Fault;
 lesson("32-memberlist-and-serf", "0.1")
 
 // %% jupyter={"source_hidden": true}
-// Helpers: Server, split(server), lists(run), and the opening picture
-class Server extends Swim {
-    int listed = members().size();
-    Server() { super(Options.MEMBERLIST); }
-    @Override protected void left(NodeId who) { listed = alive().size(); }
-    @Override protected void joined(NodeId who) { listed = alive().size(); }
-}
-Run<Server> split(Supplier<Server> server) {
-    return cluster(6, server).seed(1).partition(seconds(10), seconds(70), 0, 1, 2).run(seconds(130));
-}
-Shown lists(Run<Server> run) {
-    return run.timeline().states("{listed}").tone("good", "6").tone("wait", "5", "4").tone("harm", "3")
-            .title("At the end, n0 considers " + run.node(0).listed + " of the 6 servers alive")
-            .subtitle("how many members each server considers alive; all six are running the whole time");
-}
-var cut = split(Server::new);
-lists(cut)
+// Drawing: six servers, whose cable is out for a minute
+lists(split(Server::new))
 
 // %% [markdown]
 // Each lane shows how many members that server considers alive. While the cable is out, each half declares the other dead, as it must.
@@ -73,10 +58,7 @@ predict(silence, "", "a server that was declared dead may not send anything",
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction: count the messages between the halves after 70 s
-long attempts = cut.trace().ofKind(Kind.SEND).stream()
-        .filter(e -> e.time() > 70e9 && (e.from().index() < 3) != (e.to().index() < 3)).count();
-System.out.println(attempts + " messages are sent from one half to the other after 70 s.");
-reveal(silence, attempts == 0 ? "no server contacts one that it considers dead" : "they do, after some minutes")
+reveal(silence, countAttempts(split(Server::new)))
 
 // %% [markdown]
 // Each half is a healthy cluster of three, and has no reason to look further.
@@ -137,28 +119,6 @@ lists(reunited)
 //
 // The next day, a huge query overloads n0 from 5 s to 45 s, so that every message to or from it takes 3 s longer. The other five servers
 // are fine. memberlist has three defences against this, which we first switch off.
-
-// %% jupyter={"source_hidden": true}
-// Helper: accusations(cluster) draws the worst that any server believes about each healthy one
-distsys.see.StateTimeline accusations(Cluster<Swim> servers) {
-    for (NodeId who : IntStream.range(1, 6).mapToObj(NodeId::of).toList()) {
-        servers = servers.probe(who.name(), ms(100),
-                all -> all.stream().mapToInt(s -> s.status(who).ordinal()).max().orElse(0));
-    }
-    var run = servers.run(seconds(50));
-    var bars = run.timeline().rows("n1", "n2", "n3", "n4", "n5");
-    for (int i = 1; i < 6; i++) {
-        double[] worst = run.series("n" + i).values();
-        for (int from = 0, to = 1; to <= worst.length; to++) {
-            if (to < worst.length && worst[to] == worst[from]) continue;
-            String status = List.of("alive", "suspect", "dead").get((int) worst[from]);
-            bars = bars.bar("n" + i, ms(100 * from), ms(100 * to), status);
-            from = to;
-        }
-    }
-    return bars.tone("good", "alive").tone("wait", "suspect").tone("harm", "dead")
-            .subtitle("the five healthy servers, and the worst that any server believes about each");
-}
 
 // %%
 Cluster<Swim> overloaded(Options options) {
@@ -405,13 +365,14 @@ grade("32-schema", MySchema.class)
 
 // %% tags=["check"]
 {
-    assert cut.nodes().stream().allMatch(s -> s.listed == 3) && attempts == 0 : attempts;
+    var cut = split(Server::new);
+    assert cut.nodes().stream().allMatch(s -> s.listed() == 3) && attempts(cut) == 0 : attempts(cut);
     assert cut.node(0).alive().getFirst().index() == 0 && cut.node(3).alive().getFirst().index() == 3 : "two primaries";
-    assert reunited.nodes().stream().allMatch(s -> s.listed == 6) : "reunited";
+    assert reunited.nodes().stream().allMatch(s -> s.listed() == 6) : "reunited";
     assert reunited.trace().ofKind(Kind.DELIVER).stream().filter(e -> e.time() > 70e9 && e.from().index() < 3 != e.to().index() < 3)
             .findFirst().orElseThrow().time() / 1_000_000_000 == 90 : "90 s";
     var brief = cluster(6, Server::new).seed(1).partition(seconds(10), seconds(20), 0, 1, 2).withoutFields();
-    assert brief.run(seconds(70)).nodes().stream().allMatch(s -> s.listed == 6) : "a short partition";
+    assert brief.run(seconds(70)).nodes().stream().allMatch(s -> s.listed() == 6) : "a short partition";
     var refutations = new ArrayList<Integer>();
     for (Options options : List.of(plain, doubting, lifeguard)) {
         var run = overloaded(options).withoutFields()
@@ -433,7 +394,7 @@ grade("32-schema", MySchema.class)
 }
 
 // %% tags=["check"] without="RULE 1"
-assert split(Reconnecting::new).node(0).listed == 3 : "reunited";
+assert split(Reconnecting::new).node(0).listed() == 3 : "reunited";
 
 // %% tags=["check"] without="RULE 2"
 assert ((OneTable) restart().node(5)).table.version() == 0 : "the table arrives without push-pull";
@@ -500,22 +461,29 @@ assert ((OneTable) restart().node(5)).table.version() == 0 : "the table arrives 
 // [did not answer pings in time](https://github.com/FeatureBaseDB/featurebase/issues/1969), and a cluster of healthy servers
 // [refused to work](https://github.com/FeatureBaseDB/featurebase/pull/1993).
 //
-// In the next run, n2 is busy from 20 s to 50 s: it ignores the messages of the membership protocol, but answers all other messages.
+// In the next run, n2 is busy from 20 s to 50 s: it ignores the messages of the membership protocol, but answers all other messages. A
+// server refuses queries unless its set `missing` is empty.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: a server whose n2 is too busy for membership messages from 20 s to 50 s, and the seconds in which some server refuses queries
+// %%
 class BusyServer extends Memberlist<Object, Void> {
-    final SortedSet<NodeId> missing = new TreeSet<>();                  // queries are refused unless this is empty
+    final SortedSet<NodeId> missing = new TreeSet<>();
+
     BusyServer() { super(Options.MEMBERLIST.withReconnect(seconds(30))); }
+
     @Override protected void receive(NodeId from, Object message) {
-        boolean isBusy = id().index() == 2 && now().toSeconds() >= 20 && now().toSeconds() < 50;
-        if (!isBusy || from.equals(id()) || !(message instanceof Msg)) super.receive(from, message);
+        long second = now().toSeconds();
+        boolean isBusy = id().index() == 2 && second >= 20 && second < 50;
+        if (isBusy && !from.equals(id()) && message instanceof Msg) return;
+        super.receive(from, message);
     }
 }
-double outage(Supplier<BusyServer> server) {
+double outage(Supplier<BusyServer> server) {       // seconds in which some refuse
     var run = cluster(3, server).seed(1).withoutFields().until(seconds(120))
-            .probe("refusing", ms(100), all -> all.stream().filter(s -> !s.missing.isEmpty()).count()).run().orThrow();
-    return Arrays.stream(run.series("refusing").values()).filter(refusing -> refusing > 0).count() / 10.0;
+            .probe("refusing", ms(100),
+                    all -> all.stream().filter(s -> !s.missing.isEmpty()).count())
+            .run().orThrow();
+    double[] refusing = run.series("refusing").values();
+    return Arrays.stream(refusing).filter(count -> count > 0).count() / 10.0;
 }
 
 // %%
@@ -611,44 +579,6 @@ presses.touch().between(ms(0), ms(300)).hide("Exchange", "Ping", "Ack")
 // cut off from Bob and the other three servers. At 15 s an operator on Bob's side moves *db* to n3, so n0 is now the wrong address. From
 // 20 s on, each client asks ten times. We model Consul's *consistent* reads, which go through the Raft leader. (Its DNS interface by
 // default lets any server answer, even with stale data.)
-
-// %% jupyter={"source_hidden": true}
-// Helpers: a Serf agent that advertises a service in its metadata, and looks one up in its own list
-class Agent extends Memberlist<Object, Void> {
-    record Where(String service) {}
-    record Here(NodeId server) {}
-    String service;
-    @Override protected void begin() { if (id().index() == 0) service = "db"; }
-    @Override protected Object meta() { return service; }
-    @Override protected void hear(NodeId from, Object msg) {
-        if (msg instanceof String name) { service = name; update(); }
-        if (msg instanceof Where(String name))
-            send(from, new Here(alive().reversed().stream().filter(s -> name.equals(meta(s))).findFirst().orElse(null)));
-    }
-}
-void tenTimes(Client c, Runnable lookUp) {
-    c.pause(seconds(20));
-    for (int i = 0; i < 10; i++) { lookUp.run(); c.pause(seconds(1)); }
-}
-
-// %% jupyter={"source_hidden": true}
-// Helpers: the scenario with gossip and with a Raft catalogue, and what a client is told in the first 40 s
-History withSerf(Fault fault) {
-    return cluster(5, Agent::new).seed(1).fault(fault)
-            .client("Ann", c -> tenTimes(c, () -> c.call(c.node(1), new Agent.Where("db"), ms(500))))
-            .client("Bob", c -> tenTimes(c, () -> c.call(c.node(2), new Agent.Where("db"), ms(500))))
-            .client("ops", c -> { c.pause(seconds(15)); c.tell(c.node(3), "db"); }).withoutFields().run(seconds(40)).history();
-}
-void readCatalogue(Client c) { var catalogue = new RaftClient(c, 5); tenTimes(c, () -> catalogue.get("db")); }
-History withConsul(Fault fault) {
-    return cluster(5, Raft::new).seed(1).fault(fault).client("Ann", c -> readCatalogue(c)).client("Bob", c -> readCatalogue(c))
-            .client("ops", c -> { var raft = new RaftClient(c, 5); raft.put("db", "n0"); c.pause(seconds(15)); raft.put("db", "n3"); })
-            .withoutFields().run(seconds(40)).history(Raft.NotLeader.class);
-}
-String told(History history, String who) {
-    var answers = history.only(o -> o.process().equals(who) && o.outcome() == Operation.Outcome.OK).operations();
-    return answers.isEmpty() ? "no answer" : answers.size() + " answers " + answers.stream().map(o -> "" + o.output()).distinct().toList();
-}
 
 // %%
 var annsSide = List.of(0, 1, 5);           // n0, n1 and Ann
