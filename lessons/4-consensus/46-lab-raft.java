@@ -529,16 +529,12 @@ grade("46-raft-election", MyRaft.class)
 // Here is your class on five servers, whose leader crashes at 500 ms. Watch another take over, and then slow the network down by adding
 // `.latency(uniform(ms(200), ms(400)))`. Which do slow messages cost you, safety or liveness?
 
-// %% jupyter={"source_hidden": true}
-// Helpers: the check oneLeaderPerTerm(servers), and titled(run, title)
+// %%
 boolean oneLeaderPerTerm(List<MyRaft> servers) {
-    var terms = servers.stream().filter(s -> s != null && s.role == MyRaft.Role.LEADER).map(s -> s.currentTerm).toList();
+    var terms = servers.stream().filter(s -> s != null && s.role == MyRaft.Role.LEADER)
+            .map(s -> s.currentTerm).toList();
     return new HashSet<>(terms).size() == terms.size();
 }
-/** The story of a run. One that has failed keeps its own title, which says why. */
-RunStory titled(Run<?> run, String title) { return run.failed() ? run.story() : run.story().title(title); }
-
-// %%
 var five = cluster(5, MyRaft::new).seed(1)
         .always("one leader per term", servers -> oneLeaderPerTerm(servers))
         .crash(s -> s.role == MyRaft.Role.LEADER, ms(500));
@@ -812,35 +808,12 @@ outcome(survived).title("All three servers crash, and the tea survives")
 // In this run, every server ends up with both notes. Now try your own Raft, and then make the power cut last 400 ms. The coffee finds no
 // leader, but the tea is missing too. Is it lost?
 
-// %% jupyter={"source_hidden": true}
-// Helpers: the client ann(servers), and the check sameOrder(nodes)
-Consumer<Client> ann(int servers) {
-    return client -> {
-        for (String drink : List.of("tea", "coffee")) {
-            client.pause(ms(400));
-            for (int i = 0; i < servers; i++) client.tell(client.node(i), new Note(1, drink));      // only the leader acts on it
-        }
-    };
-}
-/** Whether, of any two lists of notes, one is a prefix of the other. */
-boolean sameOrder(List<? extends Node<?>> nodes) {
-    var lists = nodes.stream().filter(n -> n instanceof Replica<?>).map(n -> ((Replica<?>) n).notes()).toList();
-    return lists.stream().allMatch(a -> lists.stream().allMatch(b -> a.size() > b.size() || b.subList(0, a.size()).equals(a)));
-}
-
-// %% jupyter={"source_hidden": true}
-// Helpers: allDown(from, length), three of your servers that crash together; and outcome(run)
+// %%
 Cluster<?> allDown(Duration from, Duration length) {
     Duration back = from.plus(length);
-    return cluster(3, MyRaft::new).crash(0, from, back).crash(1, from, back).crash(2, from, back);
+    return cluster(3, MyRaft::new)
+            .crash(0, from, back).crash(1, from, back).crash(2, from, back);
 }
-RunStory outcome(Run<?> run) {
-    if (run.failed() || run.sent("Noted") == 0) return run.story();
-    return run.story().title("The notes that each server has applied since the power cut").logs("notes").marks().show("Noted")
-            .hide("AppendEntries", "Appended", "RequestVote", "Vote").withoutNumbers().quotes(q -> "").follow("tea", "coffee");
-}
-
-// %%
 var powerCut = allDown(ms(450), ms(50))        // when, and for how long
         .client("Ann", ann(3)).seed(1)         // she sends to all three servers
         .always("one order of notes", servers -> sameOrder(servers));
@@ -1025,29 +998,6 @@ class Plausible extends Replica<Object> {
 // Ann adds the note *tea* at 400 ms, and the note *coffee* at 800 ms. In the meantime one server is isolated for a while, and then the
 // leader crashes. Here is one such day in the life of the cluster; each seed gives another.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: the two pictures of a day, and counting the days that go wrong
-long badDays(Cluster<?> day) { return IntStream.rangeClosed(1, 50).filter(s -> day.withoutFields().seed(s).run().failed()).count(); }
-RunStory notes(Run<?> run) {
-    var lists = run.nodes().stream().filter(n -> n instanceof Replica<?> r && !r.notes().isEmpty())
-            .map(n -> ((Replica<?>) n).notes().toString()).distinct().collect(Collectors.joining(" and "));
-    var lost = run.trace().ofKind(Kind.DROP).stream().flatMap(e -> Stream.of(e.seq(), e.cause())).collect(Collectors.toSet());
-    var story = run.spaceTime().without(e -> lost.contains(e.seq())).story().between(ms(390), seconds(2)).show("Noted").logs("notes")
-            .colour("leads").naming("leads", "leader").naming("not leads", "follower").withoutNumbers().quotes(q -> "")
-            .marks().follow("tea", "coffee").subtitle("lost messages are not drawn; a lane ends with the notes that its server applied");
-    if (run.failed()) story = story.relabel("coffee, not tea");
-    var promise = run.trace().ofKind(Kind.DELIVER).stream().filter(e -> e.type().equals("Noted")).findFirst();
-    if (promise.isPresent()) story = story.mark(promise.get().seq(), "Ann is told: saved");
-    return run.failed() ? story.title("The servers have committed different notes: " + lists)
-            : story.title("In this run the servers agree");
-}
-boolean hasTea(Run<?> run) { return run.node(1) instanceof Plausible server && server.log.toString().contains("tea"); }
-Object ending(Run<?> run) {
-    Duration end = Duration.ofNanos(run.trace().end());
-    return run.touch().between(end.minusMillis(160), end.plusMillis(10)).hide("Timeout").fields("notes")
-            .title("Could one more crash have changed the outcome?").check("the tea is still in n1’s log", r -> hasTea(r));
-}
-
 // %%
 <N extends Replica<?>> Cluster<?> day(Supplier<N> server, Predicate<N> leads) {
     Duration cut = ms(300), healed = cut.plus(ms(200));
@@ -1070,7 +1020,10 @@ notes(bad)
 // Could one more crash have saved the tea? In the next picture, click a server's line to crash it.
 
 // %%
-ending(bad)
+boolean hasTea(Run<?> run) {
+    return run.node(1) instanceof Plausible n1 && n1.log.toString().contains("tea");
+}
+ending(bad, run -> hasTea(run))
 
 // %% [markdown]
 // <details><summary>Answer</summary>
@@ -1087,47 +1040,67 @@ predict(missing, "", "more than one vote per server and term",
         "a heartbeat every 10 ms",
         "votes only for servers whose log is at least as up to date", "a disk")
 
-// %% jupyter={"source_hidden": true}
-// Helpers: Plausible with each of the four changes
+// %%
+// Plausible, with each of the four changes
 class ManyVotes extends Plausible {
     @Override protected void hear(NodeId from, Object msg) {
-        if (msg instanceof RequestVote m && m.term() == term) send(from, new Vote(term)); else super.hear(from, msg);
+        if (msg instanceof RequestVote m && m.term() == term) {
+            send(from, new Vote(term));
+        } else super.hear(from, msg);
     }
 }
 class FastHeartbeats extends Plausible {
-    @Override void resetTimer() { if (leads) after(ms(10), new Timeout()); else super.resetTimer(); }
+    @Override void resetTimer() {
+        if (leads) after(ms(10), new Timeout());
+        else super.resetTimer();
+    }
 }
-class ComparesLogs extends Plausible {               // the later last term wins, and then the longer list
+class ComparesLogs extends Plausible {   // the later last term wins, then the length
     record WithEnd(Object msg, int lastTerm, int length) {}
-    int lastTerm;                                    // in which my last note was added
-    @Override protected int propose(Object command) { if (leads) lastTerm = term; return super.propose(command); }
-    @Override void sendToOthers(Object msg) { super.sendToOthers(new WithEnd(msg, lastTerm, log.size())); }
+    int lastTerm;                        // in which my last note was added
+
+    @Override protected int propose(Object command) {
+        if (leads) lastTerm = term;
+        return super.propose(command);
+    }
+    @Override void sendToOthers(Object msg) {
+        super.sendToOthers(new WithEnd(msg, lastTerm, log.size()));
+    }
     @Override protected void hear(NodeId from, Object msg) {
-        if (!(msg instanceof WithEnd end)) { super.hear(from, msg); return; }
-        boolean behind = end.lastTerm() < lastTerm || end.lastTerm() == lastTerm && end.length() < log.size();
-        if (end.msg() instanceof Replicate m && m.term() >= term) lastTerm = end.lastTerm();
-        if (!(behind && end.msg() instanceof RequestVote request)) super.hear(from, end.msg());
-        else if (request.term() > term) { term = request.term(); leads = false; }
+        if (!(msg instanceof WithEnd(Object inner, int theirTerm, int length))) {
+            super.hear(from, msg);
+            return;
+        }
+        boolean behind = theirTerm < lastTerm
+                || theirTerm == lastTerm && length < log.size();
+        if (inner instanceof Replicate m && m.term() >= term) lastTerm = theirTerm;
+        if (behind && inner instanceof RequestVote m) {  // refuse, but adopt the term
+            if (m.term() > term) { term = m.term(); leads = false; }
+        } else super.hear(from, inner);
     }
 }
 class UsesDisk extends Plausible {
-    @Override protected void begin() { log.addAll(disk().read("log", List.of())); super.begin(); }
-    @Override protected void hear(NodeId from, Object msg) { super.hear(from, msg); disk().write("log", List.copyOf(log)); disk().sync(); }
-}
-
-// %% jupyter={"source_hidden": true}
-// Helper: 50 days with each change
-Map<String, Long> tryEachChange() {
-    var counts = new LinkedHashMap<String, Long>();
-    counts.put("more than one vote per server and term", badDays(day(ManyVotes::new, s -> s.leads)));
-    counts.put("a heartbeat every 10 ms", badDays(day(FastHeartbeats::new, s -> s.leads)));
-    counts.put("votes only for servers whose log is at least as up to date", badDays(day(ComparesLogs::new, s -> s.leads)));
-    counts.put("a disk", badDays(day(UsesDisk::new, s -> s.leads)));
-    return counts;
+    @Override protected void begin() {
+        log.addAll(disk().read("log", List.of()));
+        super.begin();
+    }
+    @Override protected void hear(NodeId from, Object msg) {
+        super.hear(from, msg);
+        disk().write("log", List.copyOf(log));
+        disk().sync();
+    }
 }
 
 // %%
-var changes = tryEachChange();
+long badDaysOf(Supplier<Plausible> server) {
+    return badDays(day(server, s -> s.leads));
+}
+var changes = new LinkedHashMap<String, Long>();
+changes.put("more than one vote per server and term", badDaysOf(ManyVotes::new));
+changes.put("a heartbeat every 10 ms", badDaysOf(FastHeartbeats::new));
+changes.put("votes only for servers whose log is at least as up to date",
+        badDaysOf(ComparesLogs::new));
+changes.put("a disk", badDaysOf(UsesDisk::new));
 changes.forEach((change, n) -> System.out.println(n + " bad days of 50: " + change));
 reveal(missing,
         Collections.min(changes.entrySet(), Map.Entry.comparingByValue()).getKey())
@@ -1162,15 +1135,6 @@ reveal(missing,
 // %% [markdown]
 // Here are the same fifty days, first with `Plausible` and then with your class:
 
-// %% jupyter={"source_hidden": true}
-// Helper: score(name, day), how many of fifty days go wrong
-String score(String name, Cluster<?> day) {
-    var first = day.run();
-    if (first.failed() && first.failure().contains("not written yet")) return name + ": not written yet";
-    if (!first.failed() && first.sent("Noted") == 0 && day.seed(2).run().sent("Noted") == 0) return name + ": Ann gets no answer";
-    return name + ": " + badDays(day) + " of 50 days go wrong";
-}
-
 // %%
 score("Plausible", day(Plausible::new, s -> s.leads)) + "\n"
         + score("MyRaft", day(MyRaft::new, s -> s.role == MyRaft.Role.LEADER))
@@ -1189,14 +1153,6 @@ titled(logs, "In this run, your servers never disagree about Ann’s notes")
 //
 // `Plausible` wins with one vote besides its own, which is a majority only of three. Its author now tries to support any number of servers,
 // and gets the report that you read in section 3:
-
-// %% jupyter={"source_hidden": true}
-// Helper: report(server), the first property of the check for part A; it does not count as an attempt of yours
-String report(Class<?> server) {
-    var check = distsys.judge.grade.Exercises.named("46-raft-election");
-    var finding = distsys.judge.grade.Grader.grade(check, server, check.visible().withRuns(3)).findings().getFirst();
-    return finding.earned() > 0 ? "passed: " + finding.sentence() : finding.headline() + "\n" + finding.detail();
-}
 
 // %%
 class Counting extends Plausible {
@@ -1259,23 +1215,7 @@ secondReport
 // reordered or duplicated, and servers may crash, but they do not lie. Here is the library's Raft handling one command:
 
 // %% jupyter={"source_hidden": true}
-// Helper: oneWrite(servers), the library's Raft as a diagram
-ClusterView oneWrite(int servers) {
-    return cluster(servers, distsys.algo.raft.Raft::new).seed(1).latency(constant(ms(3))).client("client", c -> {
-                c.pause(ms(400));
-                new distsys.algo.raft.RaftClient(c, servers).put("note", "tea");
-            }).run(ms(600)).view().label("AppendEntries entries=[]", "heartbeat").label("AppendEntries", "AppendEntries")
-            .label("AppendEntriesReply", "success").label("ClientRequest", "tea").label("ClientReply", "done")
-            .colour("role").badge("term {currentTerm}").log("log", "{command.operation.value}", "commitIndex").rows("commitIndex")
-            .routine("AppendEntries entries=[]").timers("Election").request("ClientRequest", -1).until("ClientReply")
-            .note("ClientRequest", "The leader appends the client’s command to its log and saves it.")
-            .note("AppendEntries", "It sends the entry to each follower, which checks that it fits, and saves it.")
-            .note("AppendEntriesReply", "Followers acknowledge. Once a majority has the entry, the leader commits and applies it.")
-            .note("ClientReply", "The client is answered. Followers learn of the commit from the leader’s next message.")
-            .title("One command, from request to commit").subtitle("cluster of " + servers).diagram();
-}
-
-// %%
+// Drawing: one command in the library's Raft, on three servers
 oneWrite(3)
 
 // %% [markdown]
