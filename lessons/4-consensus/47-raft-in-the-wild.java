@@ -17,39 +17,8 @@ import distsys.wild.*;
 lesson("47-raft-in-the-wild", "0.1")
 
 // %% jupyter={"source_hidden": true}
-// Helpers: Server, shop(server), move(server, asked, at), ending(run), bars(run), and the opening picture
-class Server extends Raft {                      // its timers make n0 the first leader, and n2 the second
-    Object db;
-    Server() { super(Options.PAPER.withNoOp(true).withElectionTimeout(ms(400), ms(600))); }
-    @Override protected void start() { if (id().index() == 0) receive(id(), new Election()); }
-    @Override protected void receive(NodeId from, Msg msg) {
-        if (msg instanceof Get) read(from); else super.receive(from, msg);
-        if (msg instanceof AppendEntries && id().index() == 2) after(ms(150), new Election());
-        db = stateMachine().get("db");
-    }
-    void read(NodeId client) { answer(client); }
-    void answer(NodeId client) { send(client, new Value(db)); }
-}
-Consumer<Client> sends(int at, int to, Object request) { return c -> { c.pause(ms(at)); c.call(c.node(to), request, seconds(9)); }; }
-Cluster<Node<?>> shop(Supplier<Server> server) {
-    return cluster(3, server).latency(constant(ms(10))).client("setup", sends(20, 0, new Raft.Put("db", "old")));
-}
-Run<?> move(Supplier<Server> server, int asked, int at) {
-    return shop(server).fault(new Fault.Cut(ms(110), seconds(9), List.of(0), List.of(1, 2), false))
-            .client("Ann", sends(280, 2, new Raft.Put("db", "new"))).client("Bob", sends(at, asked, new Raft.Get("db"))).run(ms(480));
-}
-String ending(Run<?> run) {
-    return run.events().stream().filter(e -> e.kind() == Kind.DELIVER && e.type().equals("Value")).findFirst()
-            .map(e -> "Bob is sent to the " + e.message().text("value") + " database").orElse("Bob gets no address");
-}
-distsys.see.StateTimeline bars(Run<?> run) {
-    return run.timeline().rows("Bob", "n0", "n1", "n2", "Ann").states("db = {db} · {role}").between(ms(270), ms(430))
-            .message("Put", "write {value}").message("Ok", "done").message("Get", "db?").message("Value", "it is {value}")
-            .message("ConfirmLeader", "confirm?").message("LeaderConfirmed", "yes").message("NotLeader", "not leader")
-            .tone("wait", "db = old").tone("good", "db = new", "it is new").tone("harm", "it is old").title(ending(run))
-            .subtitle("each server's db and role; n0 is cut off in term 1, and the others move on to term 2");
-}
-bars(move(Server::new, 0, 380)).between(ms(80), ms(480)).violation(e -> e.type().equals("Value"), "a stale read")
+// Drawing: Bob asks a leader that has been replaced
+bobReadsTheOldAddress()
 
 // %% [markdown]
 // A server's bar is amber while its copy says `old`, and green once it says `new`. A partition has cut off the leader, n0, so the others
@@ -82,7 +51,7 @@ bars(move(Server::new, 0, 380)).between(ms(80), ms(480)).violation(e -> e.type()
 
 // %%
 class AnyServer extends Server {
-    @Override void read(NodeId client) { answer(client); }
+    @Override protected void read(NodeId client) { answer(client); }
 }
 // move replays Ann's move. Here Bob asks server 1, at 335 ms.
 // bars draws the run, without Raft's own messages.
@@ -98,7 +67,7 @@ bars(move(AnyServer::new, 1, 335)).rows("Bob", "n1", "n2", "Ann", "n0")
 
 // %%
 class LeaderOnly extends Server {
-    @Override void read(NodeId client) {
+    @Override protected void read(NodeId client) {
         if (role() == Role.LEADER) readAsLeader(client);
         else send(client, new NotLeader(leader()));      // try there instead
     }
@@ -388,21 +357,10 @@ int[][] trips = {{  0,  30,  75, 100, 150},         // from A
 var slowest = "The leader is in A. How long does a write from a client in A take?";
 predict(slowest, "", "30", "75", "89, the mean", "150")
 
-// %% jupyter={"source_hidden": true}
-// Helper: waitFor(request, server, from, to, down…) times a request between two cities, while A leads
-double waitFor(Object request, Supplier<Server> server, char from, char to, char... down) {
-    var oneWay = Stream.of(trips).map(row -> IntStream.of(row).mapToObj(trip -> micros(500L * trip)).toArray(Duration[]::new));
-    var cities = cluster(5, server).latency(constant(ms(0))).withoutFields().client("client", sends(900, to - 'A', request))
-            .distances(oneWay.toArray(Duration[][]::new), 0, 1, 2, 3, 4, from - 'A');
-    for (char city : down) cities = cities.crash(city - 'A', ms(800));
-    var call = cities.run(seconds(2)).orThrow().history().operations().getLast();
-    return call.isOk() ? (call.returnedAt() - call.calledAt()) / 1e6 : Double.NaN;
-}
-
 // %%
 // waitFor times a request, here from a client in A to the server in A.
 var update = new Raft.Put("db", "new");
-reveal(slowest, "%.0f".formatted(waitFor(update, Consistent::new, 'A', 'A')))
+reveal(slowest, "%.0f".formatted(waitFor(trips, update, Consistent::new, 'A', 'A')))
 
 // %% [markdown]
 // The leader in A counts itself and needs two more servers. B's reply arrives after 30 ms and C's after 75 ms, so it does not wait for D
@@ -415,9 +373,9 @@ reveal(slowest, "%.0f".formatted(waitFor(update, Consistent::new, 'A', 'A')))
 
 // %%
 var lookup = new Raft.Get("db");
-double[] costs = {waitFor(lookup, AnyServer::new, 'E', 'E'),
-                  waitFor(lookup, LeaderOnly::new, 'E', 'A'),
-                  waitFor(lookup, Consistent::new, 'E', 'A')};
+double[] costs = {waitFor(trips, lookup, AnyServer::new, 'E', 'E'),
+                  waitFor(trips, lookup, LeaderOnly::new, 'E', 'A'),
+                  waitFor(trips, lookup, Consistent::new, 'E', 'A')};
 chart("How long Bob waits for the address").x("who answers").y("time (ms)")
     .bars("read", new String[] {"local server", "leader", "confirmed leader"}, costs)
 
@@ -661,35 +619,6 @@ var bother = "How often must the other servers elect a new leader "
 predict(bother, "", "never: n0 is not needed", "once",
         "about once each time n0 comes back")
 
-// %% jupyter={"source_hidden": true}
-// Helpers: withWriter(servers), reelections(run), longestGap(run), termChart(runs), howOften(run)
-Cluster<Node<?>> withWriter(Cluster<Raft> servers) {
-    int size = servers.run(ms(1)).nodes().size();
-    return servers.withoutFields().client("client", c -> {
-        c.pause(ms(900));
-        var store = new RaftClient(c, size);
-        for (int i = 1; true; i++) { store.put("x", i); c.pause(ms(10)); }
-    }).probe("term", ms(100), nodes -> nodes.stream().mapToInt(n -> n instanceof Raft s ? s.term() : 0).max().orElse(0));
-}
-List<String> winners(Run<?> run) {
-    return run.logBook().lines().stream().filter(line -> line.text().startsWith("leader of term")).map(line -> line.node()).toList();
-}
-int reelections(Run<?> run) { return Math.max(0, winners(run).size() - 1); }
-double longestGap(Run<?> run) {                      // between two acknowledged writes, in ms
-    long[] times = run.history().operations().stream().filter(Operation::isOk).mapToLong(Operation::returnedAt).toArray();
-    return IntStream.range(1, times.length).mapToDouble(i -> (times[i] - times[i - 1]) / 1e6).max().orElse(Double.NaN);
-}
-Chart termChart(Map<String, Run<?>> runs) {
-    var chart = chart("The highest term while one server's cable is loose").x("time (s)").y("term");
-    runs.forEach((name, run) -> chart.line(name, Arrays.stream(run.series("term").times()).mapToDouble(t -> t / 1e9).toArray(),
-            run.series("term").values())
-            .number(name, "%d re-elections, longest wait %.0f ms".formatted(reelections(run), longestGap(run))));
-    return chart;
-}
-String howOften(Run<?> run) {
-    return reelections(run) == 0 ? "never: n0 is not needed" : reelections(run) == 1 ? "once" : "about once each time n0 comes back";
-}
-
 // %%
 Run<?> looseCable(Options options) {
     var servers = cluster(5, () -> new Raft(options)).seed(1);
@@ -738,16 +667,16 @@ real.cut(follower).run(ms(2200)).heal().run(seconds(3))
 // so it refuses the pre-votes of B and C, and the cluster is stuck. With check quorum, a leader steps down if it has not heard
 // from a quorum for a while, which frees A.
 
-// %% jupyter={"source_hidden": true}
-// Helper: almostCutOff(options) builds that network after 1 s, and reports on the next 3 s
-String almostCutOff(Options options) {
+// %%
+String almostCutOff(Options options) {           // that network, from 1 s to 4 s
     var calm = cluster(5, () -> new Raft(options)).seed(1).withoutFields();
-    var nodes = calm.run(seconds(1)).nodes();
-    int leader = IntStream.range(0, 5).filter(i -> nodes.get(i).role() == Role.LEADER).findFirst().orElse(0);
-    var run = calm.fault(new Fault.Cut(seconds(1), seconds(9), List.of(leader), List.of((leader + 2) % 5, (leader + 3) % 5), false))
-            .crash((leader + 4) % 5, seconds(1)).run(seconds(4));
-    return run.logBook().lines().stream().filter(line -> line.text().startsWith("leader of term") && line.time() > 1e9).findFirst()
-            .map(line -> "a new leader after %.0f ms".formatted(line.time() / 1e6 - 1000)).orElse("no new leader within 3 s");
+    var roles = calm.run(seconds(1)).nodes().stream().map(Raft::role).toList();
+    int leader = Math.max(0, roles.indexOf(Role.LEADER));
+    int b = (leader + 2) % 5, c = (leader + 3) % 5, d = (leader + 4) % 5;
+    var cut = new Fault.Cut(seconds(1), seconds(9), List.of(leader), List.of(b, c),
+            false);
+    var run = calm.fault(cut).crash(d, seconds(1)).run(seconds(4));
+    return nextLeader(run, seconds(1));
 }
 
 // %%
@@ -794,17 +723,19 @@ killed
 // repaired, and 20 ms later the *new* leader's cable breaks, for good. Two of the three servers can still reach each other, so one of them
 // should soon become the leader. First we try the course's `Raft`, with pre-votes:
 
-// %% jupyter={"source_hidden": true}
-// Helpers: isolateInTurn(server, the term that a server leads or else 0), noNewLeader(run)
-<N extends Node<?>> Cluster<N> isolateInTurn(Supplier<N> server, ToIntFunction<N> leads) {
-    Function<List<? extends N>, List<Integer>> leader =
-            all -> List.of(IntStream.range(0, 3).boxed().max(Comparator.comparing(i -> leads.applyAsInt(all.get(i)))).get());
+// %%
+// leads gives the term that a server leads, or else 0.
+<N extends Node<?>> Cluster<N> isolateInTurn(Supplier<N> server,
+        ToIntFunction<N> leads) {
     return cluster(3, server).until(seconds(5))
-            .fault(ms(600), all -> new Fault.Partition(ms(600), ms(1200), leader.apply(all)))
-            .fault(ms(1220), all -> new Fault.Partition(ms(1220), seconds(99), leader.apply(all)));
+        .fault(ms(600), all ->
+            new Fault.Partition(ms(600), ms(1200), latestLeader(all, leads)))
+        .fault(ms(1220), all ->
+            new Fault.Partition(ms(1220), seconds(99), latestLeader(all, leads)));
 }
 boolean noNewLeader(Run<?> run) {
-    return run.logBook().lines().stream().noneMatch(line -> line.text().startsWith("lead") && line.time() > ms(1220).toNanos());
+    return run.logBook().lines().stream().noneMatch(line ->
+        line.text().startsWith("lead") && line.time() > ms(1220).toNanos());
 }
 
 // %%
@@ -954,10 +885,11 @@ MicroRaft.tried(() -> {
         assert ending(move(Confirming::new, asked, 335)).contains(asked == 2 ? "new" : "no address") : asked;
     }
     assert ending(takeover()).contains("new") && takeover().history().operations().getLast().returnedAt() == 322e6 : "rule 2";
-    assert waitFor(update, Consistent::new, 'A', 'A') == 75 && waitFor(update, Consistent::new, 'A', 'A', 'C') == 100 : "writes";
+    assert waitFor(trips, update, Consistent::new, 'A', 'A') == 75
+            && waitFor(trips, update, Consistent::new, 'A', 'A', 'C') == 100 : "writes";
     assert Arrays.equals(costs, new double[] {0, 150, 225}) : Arrays.toString(costs);
-    assert waitFor(lookup, AnyServer::new, 'E', 'E', 'A', 'B', 'C', 'D') == 0 : "alone";
-    assert Double.isNaN(waitFor(lookup, Consistent::new, 'E', 'A', 'B', 'C', 'D')) : "no quorum";
+    assert waitFor(trips, lookup, AnyServer::new, 'E', 'E', 'A', 'B', 'C', 'D') == 0 : "alone";
+    assert Double.isNaN(waitFor(trips, lookup, Consistent::new, 'E', 'A', 'B', 'C', 'D')) : "no quorum";
     var means = Stream.of(trips).map(row -> IntStream.of(row).sorted().toArray()[2] + (row[0] + row[4]) / 2).toList();
     assert means.equals(List.of(150, 145, 187, 195, 215)) : means;
 }
