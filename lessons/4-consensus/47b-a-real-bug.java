@@ -8,8 +8,8 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
-import static distsys.figures.RealBugFigures.*;
 import static distsys.wild.Recordings.runOrPlay;
+import static distsys.wild.figures.RealBugFigures.*;
 import distsys.run.Fault;
 import distsys.wild.*;
 
@@ -17,9 +17,7 @@ lesson("47b-a-real-bug", "0.1")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the stale read that this lesson tracks down
-runOrPlay("47b-stale-read", () -> check(cluster(4, Release.of("io.microraft:microraft:0.5").servers().voters(3))
-        .client("writer", RaftServer.writer(seconds(20))).client("reader", RaftServer.reader(seconds(20)))
-        .randomSplits(seconds(16)).seed(20).run(seconds(20)).history(), linearizable(register())))
+runOrPlay("47b-stale-read", () -> overwrittenValueIsRead())
 
 // %% [markdown]
 // Each bar runs from a request to its response. The read returns 4, although the write of 16 was acknowledged before it began: it is a
@@ -115,18 +113,6 @@ runOrPlay("47b-repeatable", () ->
 var whichPlan = "Which fault plan makes MicroRaft 0.5 fail more often?";
 predict(whichPlan, "", "faults of every kind", "only splits", "neither")
 
-// %% jupyter={"source_hidden": true}
-// Helpers: lines(results), counts(result), betterPlan(result)
-String lines(Object... results) { return Stream.of(results).map(String::valueOf).collect(Collectors.joining("\n")); }
-List<Integer> counts(String result) {
-    return java.util.regex.Pattern.compile(": ([\\d,]+) of ").matcher(result).results()
-            .map(hits -> Integer.valueOf(hits.group(1).replace(",", ""))).toList();
-}
-String betterPlan(Shown result) {
-    var hits = counts(result.text());
-    return hits.getFirst() > hits.getLast() ? "faults of every kind" : hits.getFirst() < hits.getLast() ? "only splits" : "neither";
-}
-
 // %%
 boolean wrong(Run<?> run) {                          // the oracle
     return check(run.history(), linearizable(register())).fails();
@@ -159,37 +145,6 @@ reveal(whichPlan, betterPlan(plans))
 // it keeps the change and tries the next. This depends on determinism: otherwise a pass could be mere luck.
 //
 // Our helper `overview` draws the result.
-
-// %% jupyter={"source_hidden": true}
-// Drawing: overview(whole, small) and oneRead(run, read); staleRead(run) is the read that the checker blames
-Operation staleRead(Run<?> run) {
-    return ((distsys.judge.check.Ruling) check(run.history(), linearizable(register())).judgement()).culprit();
-}
-String answeredBy(Run<?> run, Operation read) {
-    return run.trace().ofKind(Kind.DELIVER).stream().filter(e -> e.time() == read.returnedAt() && e.node().name().equals(read.process()))
-            .findFirst().orElseThrow().from().name();
-}
-Shown overview(Run<?> whole, Run<?> small) {
-    var read = staleRead(small);
-    long split = small.trace().ofKind(Kind.CUT).stream().mapToLong(Event::time).min().orElse(0);
-    return small.timeline("role", "value").between(Duration.ofNanos(split), Duration.ofNanos(small.trace().end()).plusMillis(200))
-            .tone("good", "leader").tone("wait", "candidate")
-            .violation(e -> e.kind() == Kind.SEND && e.time() >= read.calledAt() && e.to().name().equals(read.process())
-                    && e.node().name().equals(answeredBy(small, read)), "stale read: " + read.output())
-            .title("At %.1f s, %s answers a read with the old value %s".formatted(read.returnedAt() / 1e9, answeredBy(small, read),
-                    read.output()))
-            .subtitle("roles and values; shrunk from %,d events to %,d".formatted(whole.events().size(), small.events().size()));
-}
-ClusterView oneRead(Run<?> run, Operation read) {
-    String old = answeredBy(run, read);
-    var others = run.spans("role").stream().map(s -> s.node().name()).filter(name -> !name.equals(old)).distinct().sorted().toList();
-    return run.view().colour("role").badge("term {term}").rows("value").timers()
-            .tiers("reader writer", old + " " + others.getFirst(), String.join(" ", others.subList(1, others.size()).reversed()))
-            .label("ClientRequest Read", "read").label("ClientRequest Write", "write {operation.value}")
-            .label("ClientReply", "value {reply.value} | ok").label("AppendEntries", "heartbeat").label("AppendEntriesReply", "ack")
-            .between(Duration.ofNanos(read.calledAt()), Duration.ofNanos(read.returnedAt())).request("ClientRequest Read", -1)
-            .subtitle("one read in the shrunk run; a learner has no vote").diagram();
-}
 
 // %%
 Cluster<Node<?>> suspect(String version) {
@@ -263,23 +218,6 @@ runOrPlay("47b-hypothesis", () -> lines(
 //
 // So repeat the whole sweep. Also count the runs that reach the dangerous situation: our helper `atRisk` looks for a read that reaches an
 // old leader after a newer one has acknowledged a write.
-
-// %% jupyter={"source_hidden": true}
-// Helper: atRisk(run)
-boolean atRisk(Run<?> run) {
-    var led = new HashMap<NodeId, Integer>();          // the last term in which each server sent a heartbeat
-    var owed = new HashMap<NodeId, Integer>();         // the term of the last acknowledged write when a read reached the server
-    int acknowledged = 0;
-    for (Event e : run.events()) {
-        if (e.kind() == Kind.DELIVER && e.payload().contains("=Read")) owed.put(e.node(), acknowledged);
-        if (e.kind() != Kind.SEND) continue;
-        if (e.payload().contains("reply=Ok")) acknowledged = Math.max(acknowledged, led.getOrDefault(e.node(), 0));
-        if (!e.type().equals("AppendEntries")) continue;
-        led.put(e.node(), Integer.valueOf(e.payload().split("[=,]", 3)[1]));
-        if (led.get(e.node()) < owed.getOrDefault(e.node(), 0)) return true;
-    }
-    return false;
-}
 
 // %%
 runOrPlay("47b-fixed", () -> {
@@ -392,21 +330,6 @@ reveal(shortcut, counts(local.text()).getLast() > 0 ? "yes" : "no")
 // and `crash(server, from, until)`. Our helper `judge` runs both releases, and draws the first 14 s on 0.7. The numbers count committed
 // entries, so snapshots are taken at 5 and 10: without faults, at about 2.4 s and 5.6 s. The puzzle is not graded. Trying your own faults
 // needs the installed course; without it, work out a plan from the picture and compare it with ours.
-
-// %% jupyter={"source_hidden": true}
-// Helpers: stranded(run), judge(scenario)
-List<Long> committed(Run<?> run) { return run.nodesOf(RaftServer.class).stream().map(server -> server.committed).toList(); }
-boolean stranded(Run<?> run) { return committed(run).stream().distinct().count() > 1; }
-Shown judge(Function<String, Cluster<Node<?>>> scenario) {
-    Run<?> old = scenario.apply("0.7").run(seconds(30)).orThrow(), fixed = scenario.apply("0.9").run(seconds(30)).orThrow();
-    // Naming the fault keeps a recording from being taken for the verdict on an edited cell.
-    String tried = old.faults().isEmpty() ? "Without faults" : "After the fault at " + old.faults().getFirst().at().toMillis() + " ms";
-    String verdict = !stranded(old) ? tried + ", every server catches up"
-            : stranded(fixed) ? "Not yet: 0.9 is behind too. Do the faults and writes end in time?"
-            : "Solved: a server is left behind on 0.7, but not on 0.9";
-    return old.timeline("role", "committed").between(ms(0), seconds(14)).title(verdict)
-            .subtitle("entries committed at 30 s: " + committed(old) + " on 0.7, " + committed(fixed) + " on 0.9");
-}
 
 // %%
 Cluster<Node<?>> puzzle(String version) {
