@@ -21,29 +21,8 @@ import java.util.concurrent.SynchronousQueue;
 lesson("13-rpc-and-threads", "0.1")
 
 // %% jupyter={"source_hidden": true}
-// Helpers and drawing: a server that counts likes, a lost request and a lost response
-class Counter extends Node<Object> {       // counts every request, and responds
-    record Add() {}
-    record Done() {}
-    int likes;
-
-    @Override protected void receive(NodeId from, Object request) {
-        likes++;
-        log("+1 for " + from);
-        send(from, new Done());
-    }
-}
-int likesIn(Run<Node<?>> run) { return ((Counter) run.node(0)).likes; }
-var unlucky = cluster(1, Counter::new).names("server").latency(constant(ms(10)))
-        .client("Ann", ann -> ann.retry(2, ann.node(0), new Counter.Add(), ms(50)))
-        .client("Bob", bob -> { bob.pause(ms(20)); bob.retry(2, bob.node(0), new Counter.Add(), ms(50)); }).run();
-for (String type : List.of("Add", "Done")) {           // lose the first message of each type
-    unlucky = unlucky.losing(unlucky.trace().ofKind(Kind.SEND).stream().filter(e -> e.type().equals(type)).findFirst().get().seq());
-}
-unlucky.spaceTime().rows("Ann", "server", "Bob").withoutFields().simple().without(e -> e.type().equals("Wake"))
-        .violation(e -> e.kind() == Kind.DELIVER && e.type().equals("Add") && e.from().name().equals("Bob") && e.time() > ms(50).toNanos(),
-                "Bob's click counts again")
-        .title("Two clicks, three likes").subtitle("Ann's request is lost, and so is the response to Bob")
+// Drawing: a lost request and a lost response
+twoClicksThreeLikes()
 
 // %% [markdown]
 // Ann's request was lost, so her retry saves her like. Bob's request arrived and only the response was lost, so his retry counts again.
@@ -58,6 +37,23 @@ unlucky.spaceTime().rows("Ann", "server", "Bob").withoutFields().simple().withou
 //
 // ## 1 · One click, two likes
 //
+// The server counts every request that reaches it, and responds.
+
+// %%
+class Counter extends Node<Object> {
+    record Add() {}
+    record Done() {}
+    int likes;
+
+    @Override protected void receive(NodeId from, Object request) {
+        likes++;
+        log("+1 for " + from);
+        send(from, new Done());
+    }
+}
+int likesIn(Run<Node<?>> run) { return ((Counter) run.node(0)).likes; }
+
+// %% [markdown]
 // Here is Bob's click again, this time on a healthy network. He sends his request up to twenty times, and waits 50 ms for a response each
 // time. Can his click count twice even if *nothing* is lost? Click a message in the picture, and see what else a network can do to it.
 
@@ -90,11 +86,6 @@ int total = clicks.stream().mapToInt(likes -> likes).sum();
 
 // %% jupyter={"source_hidden": true}
 // The answer: the option that is nearest to what we measured
-String nearestOption(int total, int clicks) {
-    int likes = 1_000 * total / clicks;
-    return Stream.of("1,000", "about 1,010", "about 1,110", "about 1,230")
-            .min(Comparator.comparingInt(option -> Math.abs(Integer.parseInt(option.replaceAll("\\D", "")) - likes))).orElseThrow();
-}
 reveal(question, nearestOption(total, clicks.size()))
 
 // %% [markdown]
@@ -106,7 +97,7 @@ reveal(question, nearestOption(total, clicks.size()))
 
 // %% tags=["check"]
 {
-    assert likesIn(unlucky) == 3 && unlucky.lost() == 2 : unlucky.text();
+    assert unluckyLikes() == 3 && unluckyClicks().lost() == 2 : unluckyClicks().text();
     long request = calm.events().stream().filter(e -> e.kind() == Kind.SEND && e.type().equals("Add")).findFirst().get().seq();
     long response = calm.events().stream().filter(e -> e.kind() == Kind.SEND && e.type().equals("Done")).findFirst().get().seq();
     assert likesIn(calm) == 1 && likesIn(calm.duplicating(request, ms(5))) == 2 : "a duplicate";
@@ -130,17 +121,7 @@ reveal(question, nearestOption(total, clicks.size()))
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the four layers of one remote call
-sketch("One remote call: only arrows 2 and 5 cross the network", "application", "stub", "dispatcher", "handler")
-        .subtitle("likes.add(\"cat\"), layer by layer")
-        .role("application stub", "on the client").role("dispatcher handler", "on the server")
-        .icon("application stub", "laptop")
-        .arrow("application", "stub", "add(cat)", "The application calls the stub. This is an ordinary local call.")
-        .arrow("stub", "dispatcher", "request", "The stub marshals the procedure's name and argument, sends them, and waits.")
-        .arrow("dispatcher", "handler", "add(cat)", "The dispatcher unmarshals the request and calls the handler that it names.")
-        .arrow("handler", "dispatcher", "returns 1", "The handler does the work and returns the number of likes.")
-        .arrow("dispatcher", "stub", "response", "The dispatcher marshals the result and sends it back.")
-        .arrow("stub", "application", "returns 1", "The stub unmarshals the result and returns it, as if it had done the work itself.")
-        .data("request", "response")
+oneRemoteCall()
 
 // %% [markdown]
 // ### The dispatcher and the stub
@@ -209,43 +190,6 @@ class LikesStub {
 //
 // Here is that story without the line marked `RULE 1`, and then with it.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: the last line of a run's log, and diagrams of its calls that point at what went wrong
-String lastLog(Run<?> run) {
-    var lines = run.logBook().sortedByTime().lines();
-    return lines.isEmpty() ? "nothing" : lines.getLast().text();
-}
-SpaceTime calls(Run<?> run) {
-    return run.spaceTime().withoutFields().simple().without(e -> e.type().equals("Wake"))
-            .saying(text -> text.replaceAll("\\w+=", "")
-                    .replace("\"", "").replaceAll("Request\\((\\d+), (\\w+), (\\w+)\\)", "#$1 $2 $3")
-                    .replaceAll("Response\\((\\d+), (\\d+)\\)", "#$1 = $2"))
-            .title("Bob ends up with “" + lastLog(run) + "”")
-            .subtitle("#1 and #2 are request ids, and “#1 = 1” is a response with its result");
-}
-Event lastBeforeLog(Run<?> run, Kind kind, String type) {
-    long end = run.trace().ofKind(Kind.LOG).stream().mapToLong(e -> e.seq()).max().orElse(0);
-    return run.trace().ofKind(kind).stream().filter(e -> e.seq() < end && e.type().equals(type)).reduce((_, last) -> last).orElse(null);
-}
-String idIn(Event event) { return "#" + event.message().number("number"); }
-SpaceTime responses(Run<?> run) {
-    Event asked = lastBeforeLog(run, Kind.SEND, "Request"), taken = lastBeforeLog(run, Kind.DELIVER, "Response");
-    if (asked == null || taken == null) return calls(run);
-    var drawn = calls(run).between(0, taken.time() + ms(2).toNanos()).arriving();
-    return idIn(asked).equals(idIn(taken)) ? drawn : drawn.violation(taken.seq(), "taken for the response to " + idIn(asked));
-}
-SpaceTime survival(Run<?> run) {
-    Event taken = lastBeforeLog(run, Kind.DELIVER, "Response");
-    boolean isLost = run.logBook().lines().size() > 1 && lastLog(run).endsWith(": 0");
-    return taken != null && isLost ? calls(run).violation(taken.seq(), "the like is gone") : calls(run);
-}
-SpaceTime diskWrites(Run<?> run) {
-    var requests = run.trace().ofKind(Kind.DELIVER).stream().filter(e -> e.type().equals("Request")).toList();
-    boolean isSynced = !run.trace().ofKind(Kind.SYNC).isEmpty();
-    if (requests.isEmpty()) return survival(run);
-    return survival(run).mark(requests.getFirst().seq(), isSynced ? "written and synced" : "written, but not synced");
-}
-
 // %%
 var matching = ruleSwitch(1, () -> cluster(1, LikesServer::new).names("server")
         .client("Bob", bob -> {
@@ -311,28 +255,18 @@ class FilteringServer extends LikesServer {
 // %% [markdown]
 // Let's compare three designs on a network that loses one message in five.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: the percentages of clicks that count zero times, once, and more than once, and a chart of them
-double[] outcomes(Supplier<LikesServer> server, int attempts, double loss) {
-    var counts = cluster(1, server).loss(loss).client("Bob", bob -> {
-        try { new LikesStub(bob, attempts).add("cat"); } catch (Client.TimedOut unknown) { bob.log("gives up"); }
-    }).seeds(1, 200).map(run -> ((LikesServer) run.node(0)).likes.getOrDefault("cat", 0));
-    double[] percent = new double[3];
-    for (int count : counts) percent[Math.min(count, 2)] += 100.0 / counts.size();
-    return percent;
-}
-Chart timesCounted(double loss, int attempts) {
-    String[] times = {"never", "once", "twice or more"};
-    return chart("How often is one click counted?").x("times counted").y("clicks (%)").subtitle("200 clicks for each design")
-            .bars("no retries", times, outcomes(LikesServer::new, 1, loss))
-            .bars("retries", times, outcomes(LikesServer::new, attempts, loss))
-            .bars("retries and filter", times, outcomes(FilteringServer::new, attempts, loss));
-}
-
 // %%
 double loss = 0.2;
 int attempts = 20;                         // the most that a retrying client makes
-timesCounted(loss, attempts)
+List<Integer> likesPerClick(Supplier<LikesServer> server, int attempts, double loss) {
+    return cluster(1, server).loss(loss).client("Bob", bob -> {
+        try { new LikesStub(bob, attempts).add("cat"); }
+        catch (Client.TimedOut unknown) { bob.log("gives up"); }
+    }).seeds(1, 200).map(run -> ((LikesServer) run.node(0)).count("cat"));
+}
+timesCounted(likesPerClick(LikesServer::new, 1, loss),
+        likesPerClick(LikesServer::new, attempts, loss),
+        likesPerClick(FilteringServer::new, attempts, loss))
 
 // %% [markdown]
 // Without retries, some clicks never count, and with retries some count twice. Only retries and the filter together count each click once.
@@ -399,8 +333,8 @@ grade("13-once", MyStub.class)
 // like this, that something has been received or done, is an **acknowledgement**. Ours is just a number, `heard`, that travels with each
 // request.
 
-// %% jupyter={"source_hidden": true}
-// Helper for the recordings: Ann sends numbered requests to a server stub; the first copy can be held up
+// %% tags=["check"]
+// For the recordings: Ann sends numbered requests to a server stub; the first copy can be held up
 record Numbered(int number, int heard) {}
 class StubServer extends Node<Numbered> {
     final transient Stub stub;
@@ -419,17 +353,13 @@ class StubServer extends Node<Numbered> {
             for (int n = 1; n <= requests; n++) ann.retry(20, ann.node(0), new Numbered(n, n - 1), ms(50));
         }).latency(constant(ms(10))).fault(faults).run();
     }
-    static SpaceTime draw(Run<?> run) {
-        return calls(run).saying(text -> text.replaceAll("\\w+=", "")
-                .replaceAll("Numbered\\((\\d+), (\\d+)\\)", "#$1, heard $2"));
-    }
 }
 
 // %% tags=["recorded"]
 // Recorded: each request lets the server forget the response before it
 var tidy = StubServer.serve(MyStub::new, 3);
 assert lastLog(tidy).equals("runs #3, table size 1") : lastLog(tidy);
-StubServer.draw(tidy).title("Three requests, but the table never holds more than one response").subtitle("#1 to #3 are request ids")
+calls(tidy).title("Three requests, but the table never holds more than one response").subtitle("#1 to #3 are request ids")
 
 // %% [markdown]
 // ### Stage 2: forget
@@ -455,7 +385,7 @@ var fooled = StubServer.serve(() -> new MyStub() {
     }
 }, 2, new Fault.Late(ms(0), ms(1), "Numbered", ms(100)));
 assert ((StubServer) fooled.node(0)).done == 3 && lastLog(fooled).startsWith("runs #1") : lastLog(fooled);
-StubServer.draw(fooled).violation(lastBeforeLog(fooled, Kind.DELIVER, "Numbered").seq(), "request 1 is carried out again")
+calls(fooled).violation(lastBeforeLog(fooled, Kind.DELIVER, "Numbered").seq(), "request 1 is carried out again")
         .title("The server forgets request 1, and then runs its late copy").subtitle("#1 and #2 are request ids")
 
 // %% [markdown]
@@ -601,10 +531,10 @@ distsys.levels.Levels.named("extra-safe")
 
 // %% tags=["check"]
 {
-    double[] once = outcomes(LikesServer::new, 1, loss), retried = outcomes(LikesServer::new, 20, loss);
+    double[] once = outcomes(likesPerClick(LikesServer::new, 1, loss)), retried = outcomes(likesPerClick(LikesServer::new, 20, loss));
     assert once[0] > 10 && once[2] == 0 && retried[0] == 0 && retried[2] > 10 : Arrays.toString(once) + Arrays.toString(retried);
-    assert outcomes(FilteringServer::new, 20, loss)[1] == 100 : "the filter";
-    double[] impatient = outcomes(FilteringServer::new, 2, loss);
+    assert outcomes(likesPerClick(FilteringServer::new, 20, loss))[1] == 100 : "the filter";
+    double[] impatient = outcomes(likesPerClick(FilteringServer::new, 2, loss));
     assert impatient[0] > 0 && impatient[2] == 0 : "two attempts: at most once, but not at least once";
     assert matching.text().contains("taken for the response to #2") : matching.text();
     assert syncing.text().matches("(?s).*but not synced.*written and synced.*") : syncing.text();
@@ -619,7 +549,7 @@ distsys.levels.Levels.named("extra-safe")
 }
 
 // %% tags=["check"] without="RULE 2"
-assert outcomes(FilteringServer::new, 20, 0.2)[2] > 10 : "no duplicates";
+assert outcomes(likesPerClick(FilteringServer::new, 20, 0.2))[2] > 10 : "no duplicates";
 
 // %% [markdown]
 // ## Going further
@@ -721,20 +651,13 @@ class Fetcher extends Node<Memory.Value> {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: search all orders of two threads' steps, and draw the result
-Exploration<Node<?>> twoThreads(Object check) {
-    return explore(1, Memory::new).with(2, () -> new Fetcher(check)).names("memory", "thread1", "thread2")
-            .always("fetched once", s -> s.nodes().stream().filter(node -> node instanceof Fetcher f && f.fetches).count() < 2);
-}
-Object drawn(Exploration<Node<?>> search) {
-    if (!search.hasViolation()) return search.verdict();
-    return search.spaceTime("fetched once").rows("thread1", "memory", "thread2").withArguments().withoutFields()
-            .title("Both threads read before either writes, so both fetch the page").relabel("fetched twice")
-            .subtitle("the value is whether the page has been seen");
-}
-
 // %%
+Exploration<Node<?>> twoThreads(Object check) {
+    return explore(1, Memory::new).with(2, () -> new Fetcher(check))
+        .names("memory", "thread1", "thread2")
+        .always("fetched once", state -> state.nodes().stream()
+            .filter(node -> node instanceof Fetcher f && f.fetches).count() < 2);
+}
 drawn(twoThreads(new Memory.Read()))       // try new Memory.TestAndSet()
 
 // %% [markdown]
