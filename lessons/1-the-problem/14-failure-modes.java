@@ -18,13 +18,7 @@ lesson("14-failure-modes", "0.1")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a crash and a delay, as a third node sees them
-cluster(1, () -> new Watcher(seconds(60))).with(2, Heart::new).names("watcher", "A", "B").latency(constant(ms(20)))
-        .crash(1, ms(350)).fault(new Fault.Slow(ms(350), null, 2, ms(400))).run(ms(900))
-        .timeline().rows("A", "watcher", "B").between(ms(0), ms(900))
-        .messages(e -> e.to().index() != 0 ? "" : e.time() < ms(350).toNanos() ? "alive" : "late")
-        .bar("A", ms(0), ms(350), "running").bar("B", ms(0), ms(900), "running").bar("watcher", ms(320), ms(820), "hears from neither")
-        .tone("good", "running").tone("wait", "hears", "late")
-        .title("A has crashed and B is only slow, but the silence is the same").subtitle("each says “I am alive” every 100 ms")
+theSameSilence()
 
 // %% [markdown]
 // A has crashed, so the watcher should give its work to another server. B's messages are only delayed, so the watcher should wait. We can
@@ -62,23 +56,6 @@ class HeartbeatWatcher extends Node<Object> {
         after(timeout, new Timeout());             // restarts the timer
     }
     void falseAlarm() { log("false alarm"); }      // log: a note for us to read
-}
-
-// %% jupyter={"source_hidden": true}
-// Helper: a table of what the watcher hears and says in three runs
-List<Grid.Cell> watchersRow(Run<?> run) {
-    var heard = Arrivals.events(run.trace()).stream().map(e -> Math.round(e.time() / 1e6) + " ms").toList();
-    var heartbeats = Grid.Cell.wide(String.join(", ", heard));
-    if (run.logBook().lines().isEmpty()) return List.of(heartbeats, Grid.Cell.of("nothing"), Grid.Cell.of(""));
-    var said = run.logBook().lines().getFirst();
-    boolean isRight = run.trace().ofKind(Kind.CRASH).stream().anyMatch(crash -> crash.time() <= said.time());
-    return List.of(heartbeats, Grid.Cell.of("“%s” at %.0f ms".formatted(said.text(), said.time() / 1e6)),
-            isRight ? Grid.Cell.kept("right", "") : Grid.Cell.broken("wrong: A is alive", ""));
-}
-Grid whatTheWatcherSees(Run<?> crashed, Run<?> slow, Run<?> cutOff) {
-    return Grid.of("Can the watcher tell the three runs apart?", "it knows only what is in the two middle columns")
-            .heads("what happens", List.of("heartbeats arrive at", "the watcher says", "which is"))
-            .row("A crashes", watchersRow(crashed)).row("A is slow", watchersRow(slow)).row("A is cut off", watchersRow(cutOff));
 }
 
 // %% [markdown]
@@ -168,26 +145,6 @@ predict(question, "", "after 200 ms", "after a second", "after an hour",
 //
 // <!-- reveal -->
 
-// %% jupyter={"source_hidden": true}
-// Helpers: the times in ms of 10,000 round trips, and a chart of how many outlast each timeout
-double[] roundTrips(Distribution latency) {
-    var random = new Random(1);
-    DoubleSupplier oneWay = () -> latency.nanos(random.nextLong()) / 1e6;
-    return DoubleStream.generate(() -> oneWay.getAsDouble() + oneWay.getAsDouble()).limit(10_000).toArray();
-}
-double percentOver(double[] times, double limit) { return 100.0 * Arrays.stream(times).filter(t -> t > limit).count() / times.length; }
-Chart compareNetworks(double[] bounded, double[] unbounded) {
-    var chart = chart("Is any timeout long enough?").subtitle("10,000 round trips to a live node, on each network")
-            .x("timeout (ms)").y("false alarms (%)").logX().logY().yFrom(0.01).yTo(100);
-    for (double[] times : List.of(bounded, unbounded)) {
-        double[] timeouts = DoubleStream.iterate(2, t -> t <= 5_000 && percentOver(times, t) > 0, t -> t * 1.04).toArray();
-        double[] wrong = Arrays.stream(timeouts).map(t -> percentOver(times, t)).toArray();
-        if (timeouts.length > 0) chart.line(times == bounded ? "bounded delays" : "unbounded delays", timeouts, wrong);
-    }
-    double enough = 10 * Math.ceil(Arrays.stream(bounded).max().orElse(1) / 10);
-    return chart.mark(enough, "bounded: no false alarm beyond %.0f ms".formatted(enough));
-}
-
 // %%
 double[] bounded = roundTrips(uniform(ms(1), ms(50)));
 // Pareto: 5 ms or more, and now and then far more; the 1 sets how rarely.
@@ -196,8 +153,7 @@ compareNetworks(bounded, unbounded)
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction: a timeout that is never wrong on one network is wrong on the other
-reveal(question, percentOver(bounded, 1000) > 0 == percentOver(unbounded, 1000) > 0 ? "after a second"
-        : "it depends on what you may assume")
+reveal(question, whenCertain(bounded, unbounded))
 
 // %% [markdown]
 // On the first network, the false alarms end at 100 ms, which is 50 ms each way. On the second, waiting ten times as long cuts them to
@@ -265,34 +221,15 @@ var question2 = "The timeout is raised from 150 to 180 ms. "
         + "How many false alarms does that avoid?";
 predict(question2, "", "hardly any", "about half", "nine in ten")
 
-// %% jupyter={"source_hidden": true}
-// Helpers: when heartbeats arrive in 50 runs of a minute, and a chart of the false alarms that each timeout would raise
-List<Arrivals> recordHeartbeats(Cluster<Node<?>> network) {
-    return network.withoutFields().until(seconds(60)).seeds(1, 50).map(run -> Arrivals.of(run.trace()));
-}
-double falseAlarms(List<Arrivals> runs, double timeout) {
-    return runs.stream().mapToInt(run -> run.falseAlarms(timeout)).average().orElseThrow();
-}
-Chart falseAlarmsByTimeout(List<Arrivals> runs) {
-    double[] timeouts = DoubleStream.iterate(105, t -> t <= 295 && falseAlarms(runs, t) > 0, t -> t + 5).toArray();
-    var chart = chart("What does a longer timeout buy?").subtitle("the mean of 50 runs of a minute each")
-            .x("timeout (ms)").y("false alarms per minute").logY().mark(200, "the gap that one lost heartbeat leaves");
-    if (timeouts.length == 0) return chart.label(105, 1, "no false alarms, even at 105 ms");
-    for (int t : List.of(150, 180, 250)) {
-        if (falseAlarms(runs, t) > 0) chart.label(t, falseAlarms(runs, t), "%.1f at %d ms".formatted(falseAlarms(runs, t), t));
-    }
-    return chart.line("false alarms", timeouts, Arrays.stream(timeouts).map(t -> falseAlarms(runs, t)).toArray());
-}
-
 // %%
 var delay = exponential(ms(5), ms(8));     // 5 ms plus a random 8 ms on average
-var recorded = recordHeartbeats(watch.latency(delay).loss(0.02));
+var recorded = watch.latency(delay).loss(0.02).withoutFields().until(seconds(60))
+        .seeds(1, 50).map(run -> Arrivals.of(run.trace()));    // when heartbeats arrive
 falseAlarmsByTimeout(recorded)
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from those runs
-double avoided = 1 - falseAlarms(recorded, 180) / falseAlarms(recorded, 150);
-reveal(question2, avoided > 0.7 ? "nine in ten" : avoided > 0.25 ? "about half" : "hardly any")
+reveal(question2, howManyAvoided(recorded))
 
 // %% [markdown]
 // Why a staircase? A false alarm happens whenever a gap between heartbeats is longer than the timeout. Most gaps are close to 100 ms, but a
@@ -366,15 +303,7 @@ grade("14-detector", MyDetector.class)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: five questions to a server that fails in four ways
-var squares = cluster(1, () -> new Examiner(5)).with(1, Suspect::new).names("Ann", "server").latency(constant(ms(15)))
-        .fault(new Fault.Lag(ms(300), ms(340), List.of(1), List.of(0), ms(50)), new Fault.Byzantine(ms(400), ms(450), 1, Fault.Lie.LIE))
-        .crash(1, ms(475)).run();
-squares = squares.losing(squares.trace().ofKind(Kind.SEND).stream().filter(e -> e.type().equals("Is")).toList().get(1).seq());
-squares.timeline().rows("Ann", "server").between(ms(80), ms(580)).message("Square", "{of}²?").message("Is", "{square}")
-        .mark(e -> e.kind() == Kind.DROP, "missing")
-        .mark(e -> e.kind() == Kind.DELIVER && e.type().equals("Is") && e.message().number("of") == 3, "late")
-        .violation(e -> e.kind() == Kind.DELIVER && e.type().equals("Is") && e.message().number("of") == 4, "wrong")
-        .title("One answer is missing, one is late, one is wrong, and then the server crashes").subtitle("a question every 100 ms")
+fourWaysToFail()
 
 // %% [markdown]
 // The second answer goes missing, although the server carries on. That is an **omission** failure. The third is right but takes 80 ms,
@@ -411,10 +340,10 @@ squares.timeline().rows("Ann", "server").between(ms(80), ms(580)).message("Squar
 // changes the number to 42, and then tells a reader that it is `Done`. From then on, the reader must get 42.
 //
 // If two replicas disagree, we need to know which is newer, so each value has a *version*: the 0 has version 0, and the 42 has version 1. A
-// replica keeps the newest value that it has seen, and acknowledges every `Write` with an `Ack`.
+// replica keeps the newest value that it has seen, and acknowledges every `Write` with an `Ack`. All our nodes extend
+// `StoreNode`, which declares the messages.
 
-// %% jupyter={"source_hidden": true}
-// Helper: StoreNode, with the store's messages
+// %%
 abstract class StoreNode extends Node<Object> {
     record Write(int version, int value) {}
     record Ack() {}
@@ -429,7 +358,7 @@ abstract class StoreNode extends Node<Object> {
 }
 
 // %%
-class StoreReplica extends StoreNode {             // StoreNode declares the messages
+class StoreReplica extends StoreNode {
     int version, value;
 
     @Override protected void receive(NodeId from, Object msg) {
@@ -456,32 +385,18 @@ class StoreWriter extends StoreNode implements ClientNode {
     void finish() { if (!done) sendToReader(new Done()); done = true; }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: a cluster of n replicas, a writer and a reader; one that never reads; and diagrams that follow the 42
-Cluster<Node<?>> store(int n, Supplier<Node<?>> writer, Supplier<Node<?>> reader) {
-    var names = Stream.concat(IntStream.range(0, n).mapToObj(i -> "r" + i), Stream.of("writer", "reader")).toArray(String[]::new);
-    return cluster(n, StoreReplica::new).with(1, writer).with(1, reader).names(names).until(seconds(1));
-}
-Cluster<Node<?>> writeOnly(int n, Supplier<Node<?>> writer) { return store(n, writer, StoreReplica::new).latency(constant(ms(5))); }
-SpaceTime following42(Run<?> run) {
-    return run.spaceTime().follow("42").saying(text -> text.replace("version=", "v").replace("value=", ""));
-}
-SpaceTime showWrite(Run<Node<?>> run) {
-    String title = run.node(run.nodes().size() - 2) instanceof StoreWriter w
-            ? "The writer gets %d acks, needs %d, and %s".formatted(w.acks.size(), w.needed, w.done ? "finishes" : "waits forever")
-            : "The writer has crashed";
-    var lanes = run.trace().nodes().stream().map(NodeId::name).filter(name -> !name.equals("reader")).toArray(String[]::new);
-    var picture = following42(run).rows(lanes).title(title).subtitle("v1 is version 1");
-    Predicate<Event> lostWrite = e -> e.kind() == Kind.DROP && e.type().equals("Write");
-    return run.events().stream().anyMatch(lostWrite) ? picture.mark(lostWrite, "never acknowledged") : picture;
-}
-
 // %% [markdown]
 // How many acks should the writer wait for? The obvious answer is all three, because then the reader can ask any replica. But see what
 // happens if one has crashed.
 
 // %%
-var waitForAll = writeOnly(3, () -> new StoreWriter(3));   // 3 replicas, 3 acks
+Cluster<Node<?>> store(int n, Supplier<Node<?>> writer, Supplier<Node<?>> reader) {
+    return cluster(n, StoreReplica::new).with(1, writer).with(1, reader)
+            .names(storeNames(n)).until(seconds(1));
+}
+// 3 replicas, 3 acks. We have no reader yet, so an idle replica stands in.
+var waitForAll = store(3, () -> new StoreWriter(3), StoreReplica::new)
+        .latency(constant(ms(5)));
 showWrite(waitForAll.crash(0, ms(5)).run())
 
 // %% [markdown]
@@ -516,26 +431,6 @@ class StoreReader extends StoreNode implements ClientNode {
     Integer newest(Collection<Value> values) {
         return Collections.max(values, Comparator.comparing(Value::version)).value();
     }
-}
-
-// %% jupyter={"source_hidden": true}
-// Helpers: what the reader got, a run in which the Write to r0 is late, and a diagram that points at the response that counts
-Integer result(List<Node<?>> nodes) { return nodes.getLast() instanceof StoreReader reader ? reader.result : null; }
-String outcome(Run<Node<?>> run) { return result(run.nodes()) == null ? "waits forever" : "gets " + result(run.nodes()); }
-Run<Node<?>> lateWrite(Cluster<Node<?>> store, Duration delay) {
-    int writer = store.run(ms(1)).nodes().size() - 2;
-    var farFromReader = new Fault.Lag(ms(0), null, IntStream.range(1, writer).boxed().toList(), List.of(writer + 1), ms(20));
-    return store.latency(constant(ms(5))).fault(new Fault.Lag(ms(0), null, List.of(writer), List.of(0), delay), farFromReader).run();
-}
-SpaceTime showRead(Run<Node<?>> run) {
-    var picture = following42(run).title("The reader " + outcome(run));
-    if (!(run.nodes().getLast() instanceof StoreReader reader) || reader.result == null) return picture;
-    Set<NodeId> used = reader.responses.keySet();
-    NodeId newest = Collections.max(used, Comparator.comparing(id -> reader.responses.get(id).version()));
-    Predicate<Event> counts = e -> e.kind() == Kind.DELIVER && e.type().equals("Value") && e.from().equals(newest);
-    picture = picture.subtitle("a lane is coloured once the 42 has reached it; reads that go unused are left out")
-            .without(e -> e.type().equals("Read") && !used.contains(e.to()) || e.type().equals("Value") && !used.contains(e.from()));
-    return reader.result == 0 ? picture.violation(counts, "0, although the write is done") : picture.mark(counts, "the newest one wins");
 }
 
 // %% [markdown]
@@ -625,7 +520,7 @@ showRead(lateWrite(twoOfThree, ms(50)))
     assert ((StoreReader) repaired.node(4)).responses.get(repaired.trace().nodes().get(1)).value() == 42 : "r1 has the 42";
     assert showRead(lateWrite(twoOfThree.crash(1, ms(5)), ms(50))).text().contains("gets 42") : "one crash";
     assert showRead(lateWrite(twoOfThree.crash(1, ms(5)).crash(2, ms(5)), ms(50))).text().contains("waits forever") : "two crashes";
-    var got = ((Examiner) squares.node(0)).answers();
+    var got = ((Examiner) fiveQuestions().node(0)).answers();
     assert got.equals(List.of(new Answer(1, 30, true), new Answer(3, 80, true), new Answer(4, 30, false))) : got;
 }
 
@@ -690,12 +585,7 @@ showRead(lateWrite(twoOfThree, ms(50)))
 
 // %% jupyter={"source_hidden": true}
 // Drawing: what signatures prevent
-sketch("Signatures expose only one of A's two lies", "B", "A", "Ann Bob").subtitle("the question is: what is 5²?")
-        .icon("Ann Bob", "person")
-        .role("B", "correct").role("A", "Byzantine").role("Ann Bob", "user")
-        .arrow("B", "A", "25, signed B", "B gives the right answer, and signs it.")
-        .arrow("A", "Ann", "17, signed A", "A lies in its own name. The signature is valid.")
-        .arrow("A", "Bob", "B says 17", "A lies about B. It cannot produce B's signature, so Bob ignores this.")
+twoLies()
 
 // %% [markdown]
 // ### Why each mode contains the one before
@@ -730,14 +620,7 @@ sketch("Signatures expose only one of A's two lies", "B", "A", "Ann Bob").subtit
 
 // %% jupyter={"source_hidden": true}
 // Drawing: six questions to a process that fails in three ways
-var exam = cluster(1, () -> new Examiner(6)).with(1, Suspect::new).names("examiner", "A").latency(uniform(ms(5), ms(20))).seed(10)
-        .fault(new Fault.Cut(ms(160), ms(240), List.of(1), List.of(0), true), new Fault.Slow(ms(260), ms(340), 1, ms(50)),
-                new Fault.Byzantine(ms(460), ms(540), 1, Fault.Lie.LIE)).withoutFields().run();
-exam.spaceTime().withArguments().toScale().title("Six questions: one answer is missing, one late, one wrong")
-        .subtitle("Square(3) asks for 3²; Is(3, 9) answers that it is 9")
-        .violation(e -> e.kind() == Kind.DROP, "missing")
-        .violation(e -> e.kind() == Kind.DELIVER && e.payload().startsWith("Is(of=3"), "late")
-        .violation(e -> e.kind() == Kind.DELIVER && e.payload().startsWith("Is(of=5"), "wrong")
+missingLateAndWrong()
 
 // %% [markdown]
 // When question 2 goes unanswered, a crash would explain it. Then A answers question 3, so the failure is at least
@@ -747,7 +630,7 @@ exam.spaceTime().withArguments().toScale().title("Six questions: one answer is m
 
 // %% tags=["check"]
 {
-    var got = ((Examiner) exam.node(0)).answers();
+    var got = ((Examiner) sixQuestions().node(0)).answers();
     assert got.stream().map(a -> a.question()).toList().equals(List.of(1, 3, 4, 5, 6)) : got;
     assert got.stream().allMatch(a -> a.millis() > 50 == (a.question() == 3) && a.right() == (a.question() != 5)) : got;
     Predicate<Fault> looksLikeCrash = fault -> seenBy(watch.fault(fault).run()).equals(seenBy(crashed));
@@ -894,50 +777,50 @@ class TimeoutReader extends StoreReader {
 // | **timeout** | five acknowledgements, or 30 ms | the first response, asking r0, r1, … in turn |
 // | **majority** | three acknowledgements | the newest of three responses |
 // | **masking quorum** | four acknowledgements | the newest that two of four responses report |
+//
+// Here are nine ways for r0 to fail. The temporary ones last for the first 30 ms, and the write begins at 10 ms.
 
-// %% jupyter={"source_hidden": true}
-// Helper: failuresOfR0(), nine ways to fail. The temporary ones last for the first 30 ms; the write begins at 10 ms.
-Map<String, List<Fault>> failuresOfR0() {
-    Duration begin = ms(0), end = ms(30);
-    List<Integer> r0 = List.of(0), writer = List.of(5), clients = List.of(5, 6);
-    var failures = new LinkedHashMap<String, List<Fault>>();
-    failures.put("none", List.of());
-    failures.put("crash", List.of(new Fault.Crash(begin, null, 0)));
-    failures.put("omission: sends nothing for a while", List.of(new Fault.Cut(begin, end, r0, clients, true)));
-    failures.put("omission: receives nothing for a while", List.of(new Fault.Cut(begin, end, clients, r0, true)));
-    failures.put("omission: down during the write", List.of(new Fault.Crash(begin, end, 0)));
-    failures.put("timing: 20 ms late", List.of(new Fault.Pause(begin, end, 0)));
-    failures.put("timing: 200 ms late", List.of(new Fault.Slow(begin, end, 0, ms(200))));
-    failures.put("amnesia, while r3 and r4 lag",
-            List.of(new Fault.Crash(ms(20), ms(21), 0), new Fault.Lag(begin, end, writer, List.of(3, 4), ms(100))));
-    failures.put("Byzantine: lies", List.of(new Fault.Byzantine(begin, null, 0, Fault.Lie.LIE)));
-    failures.put("Byzantine: lies differently to each", List.of(new Fault.Byzantine(begin, null, 0, Fault.Lie.EQUIVOCATE)));
-    return failures;
-}
+// %%
+Duration begin = ms(0), end = ms(30);
+List<Integer> r0 = List.of(0), clients = List.of(5, 6);    // node 5 is the writer
+var failures = new LinkedHashMap<String, List<Fault>>();
+void failure(String name, Fault... faults) { failures.put(name, List.of(faults)); }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: trial(protocol, faults) sums up 50 runs; addColumn(table, name, writer, reader) does so for every failure
-String trial(Cluster<Node<?>> protocol, List<Fault> faults) {
-    var outcomes = protocol.faults(faults).withoutFields().seeds(1, 50).map(run -> outcome(run));
-    int blocked = Collections.frequency(outcomes, "waits forever"), wrong = 50 - blocked - Collections.frequency(outcomes, "gets 42");
-    return wrong > 0 ? "wrong in " + wrong : blocked > 0 ? "blocks in " + blocked : "right";
+failure("none");
+failure("crash", new Fault.Crash(begin, null, 0));
+failure("omission: sends nothing for a while",
+        new Fault.Cut(begin, end, r0, clients, true));
+failure("omission: receives nothing for a while",
+        new Fault.Cut(begin, end, clients, r0, true));
+failure("omission: down during the write", new Fault.Crash(begin, end, 0));
+
+// %%
+failure("timing: 20 ms late", new Fault.Pause(begin, end, 0));
+failure("timing: 200 ms late", new Fault.Slow(begin, end, 0, ms(200)));
+failure("amnesia, while r3 and r4 lag", new Fault.Crash(ms(20), ms(21), 0),
+        new Fault.Lag(begin, end, List.of(5), List.of(3, 4), ms(100)));
+failure("Byzantine: lies", new Fault.Byzantine(begin, null, 0, Fault.Lie.LIE));
+failure("Byzantine: lies differently to each",
+        new Fault.Byzantine(begin, null, 0, Fault.Lie.EQUIVOCATE));
+
+// %%
+Integer result(List<Node<?>> nodes) {              // what the reader got, if anything
+    return nodes.getLast() instanceof StoreReader reader ? reader.result : null;
 }
-void addColumn(Matrix table, String name, Supplier<Node<?>> writer, Supplier<Node<?>> reader) {
-    table.subtitle("5 replicas, 50 runs per cell");
-    failuresOfR0().forEach((failure, faults) -> {
-        String verdict = trial(store(5, writer, reader), faults);
-        table.cell(failure, name, verdict.equals("right"), verdict);
-    });
+String outcome(Run<Node<?>> run) {
+    Integer value = result(run.nodes());
+    return value == null ? "waits forever" : "gets " + value;
 }
 
 // %%
-var table = Matrix.of("Does the reader get 42?", "failure of r0");
-addColumn(table, "wait for all",
-        () -> new StoreWriter(5), () -> new StoreReader(5));
-addColumn(table, "timeout", () -> new TimeoutWriter(5), TimeoutReader::new);
-addColumn(table, "majority", () -> new StoreWriter(3), () -> new StoreReader(3));
-addColumn(table, "masking quorum",
-        () -> new StoreWriter(4), () -> new MaskingReader(4, 2));
+var protocols = new LinkedHashMap<String, Cluster<Node<?>>>();
+protocols.put("wait for all",
+        store(5, () -> new StoreWriter(5), () -> new StoreReader(5)));
+protocols.put("timeout", store(5, () -> new TimeoutWriter(5), TimeoutReader::new));
+protocols.put("majority", store(5, () -> new StoreWriter(3), () -> new StoreReader(3)));
+protocols.put("masking quorum",
+        store(5, () -> new StoreWriter(4), () -> new MaskingReader(4, 2)));
+var table = trials(protocols, failures, run -> outcome(run));
 table
 
 // %% [markdown]
@@ -1038,7 +921,8 @@ assert search().hasViolation() : "without rule 2";
 // %% tags=["check"] without="RULE 3"
 {
     assert search().crashes(1).holds("no stale read") : "without rule 3";
-    var fooled = trial(store(5, () -> new StoreWriter(4), () -> new MaskingReader(4, 2)), failuresOfR0().get("Byzantine: lies"));
+    var fooled = trial(store(5, () -> new StoreWriter(4), () -> new MaskingReader(4, 2)), failures.get("Byzantine: lies"),
+            run -> outcome(run));
     assert fooled.startsWith("wrong") : fooled;
 }
 
@@ -1077,19 +961,6 @@ class DoublingWatcher extends HeartbeatWatcher {
 //
 // Here delays are at most 120 ms, and for the first 10 s three heartbeats in ten are lost.
 
-// %% jupyter={"source_hidden": true}
-// Helper: addAlarms(chart, name, watcher, network) draws the false alarms in each of 20 seconds, and returns them
-double[] addAlarms(Chart chart, String name, Supplier<HeartbeatWatcher> watcher, UnaryOperator<Cluster<Node<?>>> network) {
-    double[] perSecond = new double[20];
-    var runs = network.apply(cluster(1, watcher).with(1, Heart::new)).withoutFields().until(seconds(20)).seeds(1, 20);
-    for (var lines : runs.map(run -> run.logBook().lines())) {
-        for (var line : lines) if (line.text().equals("false alarm")) perSecond[(int) Math.min(19, line.time() / 1e9)] += 1.0 / 20;
-    }
-    chart.subtitle("mean of 20 runs").x("time (s)").y("false alarms per second").yFrom(0)
-            .steps(name, IntStream.rangeClosed(0, 20).asDoubleStream().toArray(), perSecond);
-    return perSecond;
-}
-
 // %%
 Cluster<Node<?>> badAtFirst(Cluster<Node<?>> nodes) {
     return nodes.latency(uniform(ms(1), ms(120)))
@@ -1120,6 +991,7 @@ alarms
         assert falseAlarms(recorded, t) <= falseAlarms(recorded, t - 5) : t;
         assert Math.abs(untilCrash.detection(t, 350) - untilCrash.detection(t - 5, 350) - 5) < 1e-6 : "detection grows with the timeout";
     }
+    double avoided = shareAvoided(recorded);
     assert avoided < 0.2 && falseAlarms(recorded, 180) > 10 * falseAlarms(recorded, 220) : avoided;
     assert Math.abs(falseAlarms(recorded, 165) - 12) < 1.5 : falseAlarms(recorded, 165);
     assert Math.abs(falseAlarms(recorded, 260) - 0.24) < 0.15 : falseAlarms(recorded, 260);
