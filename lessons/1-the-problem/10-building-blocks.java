@@ -16,40 +16,8 @@ import distsys.model.Work;
 lesson("10-building-blocks", "0.1")
 
 // %% jupyter={"source_hidden": true}
-// Helpers: the messages, Visitors, visit(site, perSecond, route), and the opening picture
-record Request(int id, int picture, boolean upload) {}
-record Response(int id) {}
-
-class Visitors extends Node<Object> {
-    final int perSecond;
-    final ToIntFunction<Request> route;
-    int sent;
-
-    Visitors(int perSecond, ToIntFunction<Request> route) {
-        this.perSecond = perSecond;
-        this.route = route;
-    }
-    @Override protected void start() { after(micros(1_000_000 / perSecond), "next"); }
-    @Override protected void receive(NodeId from, Object msg) {
-        if (msg instanceof Response) return;
-        int picture = (int) (1_000 * Math.pow(random().nextDouble(), 3));  // low numbers are popular
-        var request = new Request(++sent, picture, sent % 10 == 0);
-        send(members().get(route.applyAsInt(request)), request);
-        start();
-    }
-}
-Machine oneDisk() { return Machine.PLAIN.withDisks(1, ms(5), 100e6); }
-Cluster<Node<?>> visit(Cluster<?> site, int perSecond, ToIntFunction<Request> route) {
-    return site.machine(oneDisk()).with(1, () -> new Visitors(perSecond, route))
-            .latency(constant(ms(1))).withoutFields();
-}
-visit(cluster(1, () -> new Node<Request>() {
-    @Override protected void receive(NodeId from, Request r) {
-        if (!from.equals(id())) after(Work.disk(r.upload() ? 2_000_000 : 200_000), r);
-    }
-}).names("server"), 150, r -> 0).run(ms(1_500)).queues().expires(ms(200))
-        .title("After one second, every picture comes too late")
-        .subtitle("150 requests a second; a visitor leaves after 200 ms")
+// Drawing: the requests that wait for an overloaded server
+everyPictureTooLate()
 
 // %% [markdown]
 // The dots stand for waiting requests, and the bars above them for how long they have waited. A cross means that the visitor has given
@@ -71,7 +39,32 @@ visit(cluster(1, () -> new Node<Request>() {
 //
 // The site has 1,000 pictures, and a few popular ones get many of the reads. A visitor sends `Request(id, picture, upload)` and gets a
 // `Response(id)`. Nine requests in ten read a picture, which takes the disk 7 ms. The tenth uploads one, which takes 25 ms.
-//
+// One node plays all the visitors.
+
+// %%
+record Request(int id, int picture, boolean upload) {}
+record Response(int id) {}
+
+class Visitors extends Node<Object> {
+    final int perSecond;
+    final ToIntFunction<Request> route;          // picks the machine to ask
+    int sent;
+
+    Visitors(int perSecond, ToIntFunction<Request> route) {
+        this.perSecond = perSecond;
+        this.route = route;
+    }
+    @Override protected void start() { after(micros(1_000_000 / perSecond), "next"); }
+    @Override protected void receive(NodeId from, Object msg) {
+        if (msg instanceof Response) return;
+        int picture = (int) (1_000 * Math.pow(random().nextDouble(), 3));  // often low
+        var request = new Request(++sent, picture, sent % 10 == 0);
+        send(members().get(route.applyAsInt(request)), request);
+        start();
+    }
+}
+
+// %% [markdown]
 // Here is the server. In lesson 00, `after` delivered a message after a fixed time. Given `Work.disk(bytes)`, it delivers the message
 // when the disk has done that work. A disk does one job at a time, so the others wait in line.
 
@@ -114,7 +107,7 @@ predict(question, "", "half as many again", "twice as many", "more than twice as
 
 // %% [markdown]
 // The method `route` picks the machine for each request. The read machines are numbered first, and then come the upload machines, which
-// take turns.
+// take turns. `site` builds the cluster.
 
 // %%
 int route(Request r, int readers, int uploaders) {
@@ -122,32 +115,22 @@ int route(Request r, int readers, int uploaders) {
     if (r.upload() && uploaders > 0) return readers + turn % uploaders;
     return r.picture() % readers;
 }
-
-// %% jupyter={"source_hidden": true}
-// Helpers: site(readers, uploaders, server, perSecond), capacity(readers, uploaders, server), disks(site)
-Cluster<Node<?>> site(int readers, int uploaders, Supplier<ImageServer> server, int perSecond) {
-    String[] names = IntStream.range(0, readers + uploaders)
-            .mapToObj(i -> i < readers ? "read" + i : "upload" + (i - readers)).toArray(String[]::new);
-    return visit(cluster(names.length, server).names(names), perSecond, r -> route(r, readers, uploaders));
-}
-long capacity(int readers, int uploaders, Supplier<ImageServer> server) {
-    var run = site(readers, uploaders, server, 10).run(ms(300_090)).orThrow();       // 3,000 requests, all finished
-    double[] busySeconds = new double[readers + uploaders];
-    for (var job : run.uses()) busySeconds[job.node().index()] += (job.ends() - job.begins()) / 1e9;
-    return Math.round(run.sent("Request") / Arrays.stream(busySeconds).max().orElseThrow());
-}
-Object disks(Cluster<?> site) {
-    var run = site.run(seconds(3));
-    var late = run.uses().stream().filter(job -> job.ends() - job.asked() > 200e6).map(job -> job.node().name()).distinct().toList();
-    return run.busy().title(late.isEmpty() ? "Every disk job is done within 200 ms" : "Requests pile up at " + String.join(" and ", late))
-            .subtitle(Math.round(run.sent("Request") / 3.0) + " requests a second to the whole site");
+Cluster<?> site(int readers, int uploaders, Supplier<ImageServer> server, int rate) {
+    return cluster(readers + uploaders, server)
+            .names(machineNames(readers, uploaders)).machine(oneDisk())
+            .with(1, () -> new Visitors(rate, r -> route(r, readers, uploaders)))
+            .latency(constant(ms(1))).withoutFields();
 }
 
 // %% [markdown]
-// Our helper `capacity` sends a site 3,000 requests, and times the work of its busiest disk. If that is 10 seconds, the site can handle
+// The method `capacity` sends a site 3,000 requests, and times the work of its busiest disk. If that is 10 seconds, the site can handle
 // 300 requests a second.
 
 // %%
+long capacity(int readers, int uploaders, Supplier<ImageServer> server) {
+    var run = site(readers, uploaders, server, 10).run(ms(300_090)).orThrow();
+    return Math.round(run.sent("Request") / busiestDiskSeconds(run));
+}
 long one = capacity(1, 0, ImageServer::new);     // read machines, upload machines
 long split = capacity(1, 1, ImageServer::new);
 System.out.println("Requests a second: " + one + " before, " + split + " after.");
@@ -160,7 +143,6 @@ reveal(question, split < 1.75 * one ? "half as many again"
 // <!-- end of reveal -->
 //
 // To see why, send this site 200 requests a second. Our helper `disks` draws three seconds of each disk's life.
-// `site` builds the cluster: it takes the numbers of read and upload machines, the kind of server, and the requests per second.
 
 // %%
 disks(site(1, 1, ImageServer::new, 200))         // 200 requests a second
@@ -353,22 +335,6 @@ grade("10-bottleneck", MyCapacity.class)
 // Our site now depends on its caches. One day cat 7 is in the news, and six visitors ask for it within a few milliseconds. It is not in
 // the cache yet. Does the disk read it only once?
 
-// %% jupyter={"source_hidden": true}
-// Helper: diskJobs(run) draws a row for each request that reached the disk
-Object diskJobs(Run<?> run) {
-    var bars = run.timeline();
-    var rows = new ArrayList<String>();
-    for (var job : run.uses()) {
-        String row = "request " + (rows.size() + 1);
-        Duration begins = Duration.ofNanos(job.begins());
-        if (job.asked() < job.begins()) bars = bars.bar(row, Duration.ofNanos(job.asked()), begins, "waits");
-        bars = bars.bar(row, begins, Duration.ofNanos(job.ends()), rows.isEmpty() ? "first read" : "read again");
-        rows.add(row);
-    }
-    return bars.rows(rows.toArray(String[]::new)).tone("good", "first").tone("wait", "waits").tone("harm", "read again")
-            .title("Disk reads for one picture: " + rows.size()).subtitle(run.sent("Request") + " requests to a server with a cache");
-}
-
 // %%
 // One server with a simulated disk, and a script that sends it six requests.
 var rush = cluster(1, CachingServer::new).machine(oneDisk()).client("fans", fans -> {
@@ -395,14 +361,8 @@ diskJobs(rush)
 // *during* it.
 
 // %% jupyter={"source_hidden": true}
-// Drawing: trio, a run of three visitors and the library's proxy
-var trio = cluster(1, Collapsing::new).with(3, () -> new Viewer(1, 1, ms(2))).with(1, () -> new Backend(0))
-        .names("proxy", "Ann", "Bob", "Cem", "store").latency(constant(ms(5))).withoutFields().run();
-trio.view().tiers("Ann Bob Cem", "proxy", "store").clients("Ann Bob Cem").role("proxy", "knows who is waiting")
-        .label("Ask", "Ask").label("Fetch", "Fetch").label("Fetched", "picture").label("Answer", "picture")
-        .note("Ask", "Three visitors ask for the same picture.").note("Fetch", "Only the first request causes a fetch.")
-        .note("Fetched", "The store reads the picture once.").note("Answer", "The proxy answers all three, and keeps no copy.")
-        .title("Collapsed forwarding: three requests, one fetch").subtitle("a proxy in front of the store").diagram()
+// Drawing: three visitors and the library's proxy
+threeRequestsOneFetch()
 
 // %% [markdown]
 // ### Your turn: one fetch for many readers
@@ -460,6 +420,7 @@ long served(Run<?> run) {
     return run.trace().ofKind(Kind.DELIVER).stream()
             .filter(event -> event.type().equals("Answer")).count();
 }
+var trio = threeVisitors();
 trio.touch().measure("visitors served", run -> served(run))  // shown after each click
         .title("Can one lost message leave all three visitors without the picture?")
 
@@ -499,18 +460,7 @@ grade("10-proxy", MyProxy.class)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: one read through a large site
-sketch("One read through a large site", "Ann", "balancer", "app", "cache database")
-        .icon("Ann", "person")
-        .arrow("Ann", "balancer", "get cat 7", "Ann knows only one address, that of the load balancer.")
-        .arrow("balancer", "app", "get cat 7", "The balancer picks one of many identical application servers.")
-        .arrow("app", "cache", "cat 7?", "The application server looks in the cache first.")
-        .arrow("cache", "app", "miss", "The picture is not there.")
-        .arrow("app", "database", "read cat 7", "So it asks the database server whose shard contains picture 7.")
-        .arrow("database", "app", "picture", "That server reads the picture from its disk.")
-        .arrow("app", "cache", "keep it", "The picture goes into the cache, for the next visitor.")
-        .arrow("app", "balancer", "picture", "The response returns the way the request came.")
-        .arrow("balancer", "Ann", "picture", "To Ann, the site looks like one machine.")
-        .role("balancer", "spreads requests").role("app", "one of many").role("cache", "in memory").role("database", "sharded, on disk")
+readThroughLargeSite()
 
 // %% [markdown]
 // More machines also mean more crashes, and losing one shard would take a quarter of our cats with it. So real sites keep copies of each
@@ -632,15 +582,8 @@ sketch("One read through a large site", "Ann", "balancer", "app", "cache databas
 // million followers.
 //
 // What if we fan out on write for ordinary users, and on read for celebrities? We invent a distribution in which most users have few
-// followers and some have millions, and try four limits for who counts as ordinary.
-
-// %% jupyter={"source_hidden": true}
-// Helper: extraLookups(limit), how many authors with more followers than this the average user follows (an invented power law)
-double extraLookups(double limit) {
-    double users = 150e6;
-    return IntStream.range(0, 150_000).mapToDouble(rank -> Math.min(31e6, 15 * Math.pow((rank + 0.5) / users, -1 / 1.1)))
-            .filter(followers -> followers > limit).sum() / users;
-}
+// followers and some have millions, and try four limits for who counts as ordinary. `extraLookups(limit)` is the number of authors
+// above that limit whom the average user follows.
 
 // %%
 double copiesPerSecond = 31_000_000 / 300.0;       // 31 million in five minutes
