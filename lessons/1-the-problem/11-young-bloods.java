@@ -15,26 +15,8 @@ import distsys.run.Distribution;
 lesson("11-young-bloods", "0.1")
 
 // %% jupyter={"source_hidden": true}
-// Helpers: sample(distribution, n) draws n response times in ms; mean(times); percentileOf(percent, times); the opening picture
-double[] sample(Distribution times, int n) {
-    var draws = distsys.model.Keyed.stream(1, 2, 3);
-    return IntStream.range(0, n).mapToDouble(i -> times.nanos(draws.nextLong()) / 1e6).toArray();
-}
-double mean(double[] times) { return Arrays.stream(times).average().orElse(Double.NaN); }
-double percentileOf(double percent, double[] times) {
-    int rank = (int) Math.ceil(Math.min(percent, 100) * times.length / 100);
-    return Arrays.stream(times).sorted().skip(Math.max(0, rank - 1)).findFirst().orElse(Double.NaN);
-}
-double[] calls = sample(Distribution.mixture(0.98, exponential(ms(1), ms(9)), exponential(ms(500), ms(500))), 300);
-var pages = cluster(1, () -> new Node<Object>() {
-    @Override protected void receive(NodeId from, Object msg) {}
-}).names("page1").run().timeline();
-for (int page = 1; page <= 10; page++) {
-    long slowest = Math.round(percentileOf(100, Arrays.copyOfRange(calls, 30 * (page - 1), 30 * page)));
-    pages = pages.bar("page" + page, ms(0), ms(slowest), slowest < 500 ? "ok" : "Ann waits %,d ms".formatted(slowest));
-}
-pages.tone("good", "ok").tone("harm", "Ann").between(ms(0), ms(Math.round(percentileOf(100, calls))))
-        .title("The service is fast on average, but Ann keeps waiting").subtitle("a page is as slow as the slowest of its thirty calls")
+// Drawing: how long ten pages take to load
+annKeepsWaiting()
 
 // %% [markdown]
 // Each bar is the time that one page takes to load. Nothing has crashed, and the team's dashboard says that all is well. This lesson
@@ -76,6 +58,7 @@ Chart.tail("The mean is %.0f ms, and p99 is %,.0f ms"
 // %% tags=["check"]
 {
     assert Math.round(mean(seen) / 10) == 3 && Math.round(percentileOf(50, seen)) == 7 : mean(seen) + " " + percentileOf(50, seen);
+    double[] calls = annsCalls();
     assert IntStream.range(0, 300).filter(i -> calls[i] >= 500).map(i -> i / 30).distinct().count() == 6;
     long late = Arrays.stream(seen).filter(t -> t > 500).count();
     assert late > 170 && late < 230 && Math.round(100 * Math.pow(0.98, 30)) == 55 : late;
@@ -172,26 +155,17 @@ class FrontEnd extends SearchNode {
     }
 }
 
+// %%
+Cluster<Node<?>> oneSearch(Duration deadline) {         // Ann searches once
+    return cluster(3, () -> new Shard(10)).with(1, () -> new FrontEnd(deadline))
+            .names("shard0", "shard1", "shard2", "front")
+            .client("Ann", ann -> ann.tell(ann.node(3), new SearchNode.Search(1)))
+            .latency(constant(ms(2)));
+}
+
 // %% jupyter={"source_hidden": true}
-// Helpers and drawing: oneSearch(deadline) is a cluster in which Ann searches once; outcome(run) and drawn(run) describe a run
-Cluster<Node<?>> oneSearch(Duration deadline) {
-    return cluster(3, () -> new Shard(10)).with(1, () -> new FrontEnd(deadline)).names("shard0", "shard1", "shard2", "front")
-            .client("Ann", ann -> ann.tell(ann.node(3), new SearchNode.Search(1))).latency(constant(ms(2)));
-}
-String outcome(Run<?> run) {
-    return run.trace().ofKind(Kind.DELIVER).stream().filter(e -> e.type().equals("Results")).findFirst()
-            .map(e -> "Ann gets results from %s of 3 shards after %d ms"
-                    .formatted(e.payload().replaceAll(".*shards=(\\d+).*", "$1"), e.time() / 1_000_000))
-            .orElse("Ann never gets a response");
-}
-distsys.see.StateTimeline drawn(Run<?> run) {
-    return run.timeline().rows("Ann", "front", "shard0", "shard1", "shard2").timer("Finished", "searches")
-            .afterSending("Query", "waits for shards").afterSending("Results", "has responded")
-            .message("Search", "search").message("Hits", "hits").message("Results", "{shards} of 3")
-            .tone("work", "searches").tone("wait", "waits").tone("good", "has responded")
-            .title(outcome(run)).subtitle("one search of three shards");
-}
-drawn(oneSearch(ms(200)).run()).message("Query", "query").between(ms(0), ms(22))
+// Drawing: Ann searches once, and nothing fails
+closeUp(oneSearch(ms(200)).run())
 
 // %% [markdown]
 // That is the normal run. Now a shard crashes while it is working on the query. We run this without the deadline, and with it.
@@ -593,27 +567,37 @@ for (double apart : List.of(0.1, 1.0, 35.0)) assert Math.abs(writesPerSecond(apa
 //
 // Percentiles are only as good as the requests that you measure. Our next server freezes for one second in every ten. A test program sends
 // a request, waits for the response, pauses for 10 ms and sends the next. Real users do not wait for each other: they send one every 20 ms.
+// Both are a `Tester`, which times its requests to a server that only echoes them.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: an Echo server, and measured(tester), the response times in 100 s during which the server freezes regularly
+// %%
 class Echo extends Node<Object> {
     @Override protected void receive(NodeId from, Object msg) { send(from, msg); }
 }
 record Ping(Duration sentAt) {}
 abstract class Tester extends Node<Object> {
-    final List<Double> millis = new ArrayList<>();
+    final List<Double> millis = new ArrayList<>();     // the response times
     abstract void sent();
     abstract void answered();
-    @Override protected void start() { send(members().getFirst(), new Ping(now())); sent(); }
+
+    @Override protected void start() {
+        send(members().getFirst(), new Ping(now()));
+        sent();
+    }
     @Override protected void receive(NodeId from, Object msg) {
-        if (msg instanceof Ping(Duration sentAt)) { millis.add(now().minus(sentAt).toNanos() / 1e6); answered(); }
-        else start();
+        if (msg instanceof Ping(Duration sentAt)) {
+            millis.add(now().minus(sentAt).toNanos() / 1e6);
+            answered();
+        } else start();                                // a timer: the next request
     }
 }
-double[] measured(Supplier<Tester> tester) {
-    var test = cluster(1, Echo::new).with(1, tester).latency(constant(ms(2))).withoutFields();
-    for (int s = 5; s < 100; s += 10) test = test.fault(new distsys.run.Fault.Pause(seconds(s), seconds(s + 1), 0));
-    return ((Tester) test.run(seconds(100)).orThrow().node(1)).millis.stream().mapToDouble(t -> t).toArray();
+
+// %%
+double[] measured(Supplier<Tester> tester) {           // the response times in 100 s
+    var test = cluster(1, Echo::new).with(1, tester).latency(constant(ms(2)));
+    for (int s = 5; s < 100; s += 10)
+        test = test.fault(new distsys.run.Fault.Pause(seconds(s), seconds(s + 1), 0));
+    var run = test.withoutFields().run(seconds(100)).orThrow();
+    return ((Tester) run.node(1)).millis.stream().mapToDouble(t -> t).toArray();
 }
 
 // %%
@@ -683,25 +667,43 @@ class AsyncPrimary extends Node<Object> {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: a client that writes a given number of times; replicated(primary, writes); isSafe(run); crashTest(primary, crashes)
+// %% [markdown]
+// Ann sends a write whenever the previous one has been acknowledged. We crash the primary, and see what the backup has.
+
+// %%
 class Author extends Node<Object> implements ClientNode {
     final int writes;
     int acknowledged;
+
     Author(int writes) { this.writes = writes; }
-    @Override protected void start() { if (acknowledged < writes) send(members().getFirst(), new Write(acknowledged + 1)); }
-    @Override protected void receive(NodeId from, Object msg) { acknowledged = ((Ack) msg).n(); start(); }
+
+    @Override protected void start() {
+        if (acknowledged >= writes) return;
+        send(members().getFirst(), new Write(acknowledged + 1));
+    }
+    @Override protected void receive(NodeId from, Object msg) {
+        acknowledged = ((Ack) msg).n();
+        start();
+    }
 }
 Cluster<Node<?>> replicated(Supplier<Node<Object>> primary, int writes) {
-    return cluster(1, primary).with(1, Backup::new).with(1, () -> new Author(writes)).names("primary", "backup", "Ann");
+    return cluster(1, primary).with(1, Backup::new).with(1, () -> new Author(writes))
+            .names("primary", "backup", "Ann");
 }
-boolean isSafe(Run<Node<?>> run) { return ((Author) run.node(2)).acknowledged <= ((Backup) run.node(1)).stored; }
+boolean isSafe(Run<Node<?>> run) {
+    return ((Author) run.node(2)).acknowledged <= ((Backup) run.node(1)).stored;
+}
 
+// %%
 record Crashes(long writesBeforeCrash, long runsThatLoseAWrite) {}
+
 Crashes crashTest(Supplier<Node<Object>> primary, Duration at, int runs) {
-    var sweep = replicated(primary, 1_000).latency(exponential(ms(1), ms(2))).fifo().crash(0, at).seeds(1, runs)
-            .measure("writes", run -> ((Author) run.node(2)).acknowledged).measure("lost", run -> isSafe(run) ? 0 : 1);
-    return new Crashes(Math.round(mean(sweep.values("writes"))), Math.round(runs * mean(sweep.values("lost"))));
+    var sweep = replicated(primary, 1_000).latency(exponential(ms(1), ms(2))).fifo()
+            .crash(0, at).seeds(1, runs)
+            .measure("writes", run -> ((Author) run.node(2)).acknowledged)
+            .measure("lost", run -> isSafe(run) ? 0 : 1);
+    return new Crashes(Math.round(mean(sweep.values("writes"))),
+            Math.round(runs * mean(sweep.values("lost"))));
 }
 
 // %%
