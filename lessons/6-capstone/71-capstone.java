@@ -32,23 +32,6 @@ lesson("71-capstone", "0.1")
 // has changed one line, so that the server frees the lock after 120 ms while clients still count on 200. They have tested the change in a
 // thousand different runs, each with one client, and all have passed. Let's repeat that test, and then add a second client.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: twoInside(run), whether two clients ever hold the lock together; failingRuns(server, runs, clients…), a chart of that
-boolean twoInside(Run<?> run) {
-    List<Stay> stays = Stay.in(run.trace());
-    return stays.stream().anyMatch(a -> stays.stream().anyMatch(b -> a != b && a.from() < b.to() && b.from() < a.to()));
-}
-double overlaps(Supplier<LockService> server, int runs, int clients) {
-    return cluster(1, server).with(clients, Worker::new).withoutFields().seeds(1, runs)
-            .map(run -> twoInside(run)).stream().filter(failed -> failed).count();
-}
-Chart failingRuns(Supplier<LockService> server, int runs, int... clients) {
-    String[] names = IntStream.of(clients).mapToObj(n -> n + (n == 1 ? " client" : " clients")).toArray(String[]::new);
-    double[] failed = IntStream.of(clients).mapToDouble(n -> overlaps(server, runs, n)).toArray();
-    return Chart.of("How often do two clients hold the lock at the same time?").subtitle(runs + " runs for each number of clients")
-            .bars("failing runs", names, failed).y("failing runs");
-}
-
 // %%
 class Hasty extends LockService {
     @Override protected Duration lease() { return ms(120); }    // should be 200
@@ -76,17 +59,7 @@ failingRuns(Hasty::new, runs, 1, 2)                             // numbers of cl
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the parts of a tester
-sketch("A tester generates a run, judges it, and simplifies it if it fails", "generator", "nemesis clients", "system checker", "shrinker")
-        .icon("clients", "person")
-        .subtitle("one round; the next begins with another seed")
-        .role("generator", "draws from a seed").role("clients", "record the history").role("nemesis", "injects faults")
-        .role("system", "under test").role("checker", "knows the property").role("shrinker", "removes faults")
-        .arrow("generator", "clients", "workload", "The generator chooses the workload: the requests that clients will make.")
-        .arrow("generator", "nemesis", "fault plan", "It also draws a fault plan: what will go wrong, and when.")
-        .arrow("clients", "system", "requests", "The clients use the system, and record each request and its response.")
-        .arrow("nemesis", "system", "faults", "In the meantime, the nemesis crashes nodes and disturbs the network.")
-        .arrow("clients", "checker", "history", "The checker tests the record, called the history, against the property.")
-        .arrow("checker", "shrinker", "failing run", "If the property is violated, the shrinker looks for a simpler run that also fails.")
+partsOfATester()
 
 // %% [markdown]
 // For this to work, we must be able to repeat a run, to provoke rare situations, and to judge the result. We take these in turn.
@@ -133,25 +106,6 @@ sketch("A tester generates a run, judges it, and simplifies it if it fails", "ge
 // operation seems to take effect at one moment between its request and its response, as if there were a single copy of the data.
 //
 // Here is a history. Ann writes 1. She then writes 2, but gets no response. Later, Bob reads 1, and then he reads 2. Is that a bug?
-
-// %% jupyter={"source_hidden": true}
-// Helpers: legal(timeoutIsFailure, reads), the checker's verdict on Ann's two writes and Bob's reads; afterTimeout(reads…), its picture
-boolean legal(boolean timeoutIsFailure, int... reads) {
-    var all = new ArrayList<>(List.of(Operation.ok("Ann", "write", 1L, null, 0, 10),
-            timeoutIsFailure ? Operation.failed("Ann", "write", 2L, 20, 30) : Operation.pending("Ann", "write", 2L, 20)));
-    for (int i = 0; i < reads.length; i++) all.add(Operation.ok("Bob", "read", null, (long) reads[i], 40 + 20 * i, 50 + 20 * i));
-    return check(History.of(all), linearizable(register())).passes();
-}
-Timeline afterTimeout(int... reads) {
-    var bars = new ArrayList<>(List.of(new Timeline.Bar("Ann", "write 1: ok", 0, 10, "0", "10", false),
-            new Timeline.Bar("Ann", "write 2: outcome unknown", 20, Timeline.OPEN, "20", "", false)));
-    for (int i = 0; i < reads.length; i++) {
-        int at = 40 + 20 * i;
-        boolean firstWrong = legal(false, Arrays.copyOf(reads, i)) && !legal(false, Arrays.copyOf(reads, i + 1));
-        bars.add(new Timeline.Bar("Bob", "read " + reads[i], at, at + 10, "" + at, "" + (at + 10), firstWrong));
-    }
-    return Timeline.of("This history is " + (legal(false, reads) ? "" : "not ") + "linearizable", "times in ms", bars);
-}
 
 // %%
 afterTimeout(1, 2)                         // the values that Bob reads, in order
@@ -265,16 +219,6 @@ class User extends Node<Object> implements ClientNode {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: inWords, which labels the store's messages in a view; fresh(nodes), the checker's verdict so far
-ClusterView inWords(ClusterView view) {
-    return view.label("Put", "put {value} (id {id})").label("Get", "get (id {id})")
-            .label("Reply", "value {value} (id {id}) | ok (id {id})").row("stored", "{latest.value}");
-}
-boolean fresh(List<? extends Node<?>> nodes) {
-    return nodes.stream().allMatch(node -> !(node instanceof User user) || user.readsAreFresh());
-}
-
 // %% [markdown]
 // Here is a run without faults. Press **Play** to follow it.
 
@@ -339,41 +283,29 @@ record Tester(Supplier<Store> store, Trouble... kinds) {
 // called a **mutant**. Here are two, each without one of the store's rules. We run the first under crashes and partitions, shrink every
 // plan that fails, and look at the smallest result.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: describe(fault), a fault in words; smallestFailure(tester, runs), which shrinks the failing plans and draws the smallest
-String describe(Fault fault) {
-    String what = fault instanceof Fault.Crash ? "the store is down" : fault instanceof Fault.Slow ? "messages are delayed" : "partition";
-    return "    " + fault.at().toMillis() + " to " + fault.until().toMillis() + " ms: " + what;
-}
-int simplestSeed(Tester tester, int runs) {
-    return tester.failingSeeds(runs).boxed().map(seed -> Map.entry(seed, tester.shrink(seed, tester.plan(seed)).size()))
-            .min(Map.Entry.comparingByValue()).map(Map.Entry::getKey).orElse(0);
-}
-Object smallestFailure(Tester tester, int runs) {
-    int seed = simplestSeed(tester, runs);
-    if (seed == 0) return "None of " + runs + " runs fails.";
-    List<Fault> plan = tester.plan(seed), needed = tester.shrink(seed, plan);
-    System.out.println("Seed " + seed + " fails with this plan:");
-    plan.stream().sorted(Comparator.comparing(Fault::at))
-            .forEach(fault -> System.out.println(describe(fault) + (needed.contains(fault) ? "   <- kept by the shrinker" : "")));
-    var run = tester.setUp(seed, needed).always("reads are fresh", nodes -> fresh(nodes)).run();
-    long end = run.trace().end();
-    long lastWrite = run.trace().ofKind(Kind.SEND).stream().filter(e -> e.type().equals("Put") && e.time() < end)
-            .mapToLong(e -> e.time()).max().orElse(0);
-    return tester.setUp(seed, needed).run().timeline().states("has {latest.value}").rows("store", "user")
-            .tone("harm", "has 0", "value 0")
-            .between(Duration.ofNanos(lastWrite), Duration.ofNanos(end + 1)).subtitle("from the last write onwards")
-            .message("Put", "put {value}").message("Get", "get").message("Reply", "value {value} | ok")
-            .violation(e -> run.failed() && e.kind() == Kind.DELIVER && e.time() == end, "a stale read")
-            .title("The end of the failing run, with " + needed.size() + " of its " + plan.size() + " faults left");
-}
-
 // %%
 class Unsynced extends Store {             // without rule 2
     @Override void sync() {}
 }
 class Gullible extends Store {             // without rule 1
     @Override boolean isOld(Put put) { return false; }
+}
+
+// %%
+boolean fresh(List<? extends Node<?>> nodes) {         // the checker's verdict so far
+    return nodes.stream().allMatch(n -> !(n instanceof User u) || u.readsAreFresh());
+}
+int simplestSeed(Tester tester, int runs) {            // 0 if no run fails
+    return tester.failingSeeds(runs).boxed()
+            .map(seed -> Map.entry(seed, tester.shrink(seed, tester.plan(seed)).size()))
+            .min(Map.Entry.comparingByValue()).map(Map.Entry::getKey).orElse(0);
+}
+Object smallestFailure(Tester tester, int runs) {
+    int seed = simplestSeed(tester, runs);
+    if (seed == 0) return "None of " + runs + " runs fails.";
+    List<Fault> plan = tester.plan(seed), needed = tester.shrink(seed, plan);
+    var shrunk = tester.setUp(seed, needed);
+    return showFailure(seed, plan, needed, shrunk, nodes -> fresh(nodes));
 }
 
 // %%
@@ -389,24 +321,17 @@ smallestFailure(tester, 25)                // runs
 //
 // Does this tester catch the other mutant, too? Let's try all three stores against three generators.
 
-// %% jupyter={"source_hidden": true}
-// Helper: scoreboard(runs), how many runs fail for each store and each choice of faults
-Grid scoreboard(int runs) {
-    var table = Grid.of("Which faults expose which bug?", "failing runs out of " + runs)
-            .heads("store", List.of("no faults", "crashes and partitions", "crashes, partitions and delays"));
-    List<String> names = List.of("Store", "Unsynced", "Gullible");
-    List<Supplier<Store>> stores = List.of(Store::new, Unsynced::new, Gullible::new);
-    for (int i = 0; i < stores.size(); i++) {
-        var store = stores.get(i);
-        var testers = Stream.of(new Tester(store), new Tester(store, Trouble.CRASH, Trouble.PARTITION),
-                new Tester(store, Trouble.values()));
-        table = table.row(names.get(i), testers.map(each -> Grid.Cell.of("" + each.failingSeeds(runs).count())).toList());
-    }
-    return table;
-}
-
 // %%
-scoreboard(25)                             // runs for each entry
+int tries = 25;                            // runs for each entry
+List<Grid.Cell> failures(Supplier<Store> store) {
+    return Stream.of(new Tester(store),
+                    new Tester(store, Trouble.CRASH, Trouble.PARTITION),
+                    new Tester(store, Trouble.values()))
+            .map(each -> Grid.Cell.of("" + each.failingSeeds(tries).count())).toList();
+}
+scoreboard(tries).row("Store", failures(Store::new))
+        .row("Unsynced", failures(Unsynced::new))
+        .row("Gullible", failures(Gullible::new))
 
 // %% [markdown]
 // Without faults, all three stores look correct. Crashes expose `Unsynced`. But crashes and partitions never expose `Gullible`, and more
@@ -426,16 +351,6 @@ scoreboard(25)                             // runs for each entry
 //
 // The price is that the number of states grows exponentially with the nodes and messages, so the configuration must be tiny. We give our
 // model checker, `explore`, four requests and two timeouts.
-
-// %% jupyter={"source_hidden": true}
-// Helper: outcome(search), the shortest run with a stale read, or else the verdict
-Shown outcome(Exploration<?> search) {
-    if (!search.hasViolation()) return search.verdict();
-    return search.spaceTime("reads are fresh").withoutFields().relabel("a stale read")
-            .saying(words -> words.replaceAll("Put.*value=(\\d+).*", "put $1").replaceAll("Get.*", "get")
-                    .replaceAll("Reply.*value=null.*", "ok").replaceAll("Reply.*value=(\\d+).*", "value $1"))
-            .title("A shortest run that ends in a stale read").subtitle("found by the model checker");
-}
 
 // %%
 Exploration<Node<?>> everyOrder(Supplier<Store> store) {
@@ -513,21 +428,6 @@ var question = "A server keeps its tokens on disk, but the holder of the lock on
         + "memory. It is down for 300 ms. What can go wrong?";
 predict(question, "", "two have the lock", "nothing: the lease has expired",
         "a token is issued twice")
-
-// %% jupyter={"source_hidden": true}
-// Helper: afterOutage(downFor), the worst that happens in 40 runs of a server that forgets the holder
-String afterOutage(int downFor) {
-    Supplier<LockService> forgetful = () -> new LockService() {
-        @Override protected void start() { super.start(); lent = new Lent(null, Duration.ZERO, lent.token(), Duration.ZERO); }
-    };
-    for (int seed = 1; seed <= 40; seed++) {
-        var run = cluster(1, forgetful).with(3, Worker::new).seed(seed).crash(0, ms(100), ms(100 + downFor)).run(seconds(6));
-        var tokens = Stay.in(run.trace()).stream().map(Stay::token).toList();
-        if (twoInside(run)) return "two have the lock";
-        if (new TreeSet<>(tokens).size() < tokens.size()) return "a token is issued twice";
-    }
-    return "nothing: the lease has expired";
-}
 
 // %%
 reveal(question, afterOutage(300))
@@ -797,33 +697,37 @@ class Cache extends Node<Object> {
 // lease lasts one second. We include faults that the design does *not* tolerate, to see that the test can fail. The partition cuts
 // off a cache together with its reader.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: readers(term, pause), the server and four caches with a reader each; office(term), the same with a writer
-int SERVER = 0, CACHE = 1, OTHER_CACHE = 2, READER = 5;      // node numbers; READER uses CACHE
+// %%
+int SERVER = 0, CACHE = 1, OTHER_CACHE = 2, READER = 5;    // READER uses CACHE
 Cluster<Node<?>> readers(Duration term, Duration pause) {
-    var all = cluster(1, () -> new FileServer(term)).with(4, Cache::new).withoutFields();
-    for (int cache : List.of(1, 2, 3, 4)) all = all.client("reader" + cache, c -> {
-        while (true) {
-            c.pause(c.random().exponential(pause));
-            c.retry(60, c.node(cache), new Read(), seconds(1));
-        }
-    });
-    return all;
+    var all = cluster(1, () -> new FileServer(term)).with(4, Cache::new);
+    for (int cache : List.of(1, 2, 3, 4)) {
+        all = all.client("reader" + cache, c -> {
+            while (true) {
+                c.pause(c.random().exponential(pause));
+                c.retry(60, c.node(cache), new Read(), seconds(1));
+            }
+        });
+    }
+    return all.withoutFields();
 }
-Cluster<Node<?>> office(Duration term) {
+
+// %%
+Cluster<Node<?>> office(Duration term) {   // the readers, and a writer
     return readers(term, ms(100)).client("writer", c -> {
         for (int i = 1; ; i++) {
-            c.call(c.node(0), new Write(i), seconds(600));
+            c.call(c.node(SERVER), new Write(i), seconds(600));
             c.pause(ms(300));
         }
     });
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: staleRuns(faults…), how many of 10 histories are not linearizable; trial(name, faults…), the same in words
+// %%
 long staleRuns(Fault... faults) {
-    return IntStream.rangeClosed(1, 10).mapToObj(seed -> office(seconds(1)).fault(faults).seed(seed).run(seconds(4)).history())
-            .filter(history -> !check(history, linearizable(register())).passes()).count();
+    return IntStream.rangeClosed(1, 10)
+        .mapToObj(seed -> office(seconds(1)).fault(faults).seed(seed))
+        .map(test -> check(test.run(seconds(4)).history(), linearizable(register())))
+        .filter(verdict -> !verdict.passes()).count();
 }
 String trial(String name, Fault... faults) {
     return "%-26s %2d of 10 runs have a stale read".formatted(name, staleRuns(faults));
@@ -864,24 +768,12 @@ List.of(trial("no faults"),
 // One read goes to the server, and on average the next *R × t* are answered from the copy. So one read in 1 + *R × t* should reach the
 // server.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: serverShare(term), the percentage of reads that reach the server; savings(terms…), its chart. Terms are in seconds
-double serverShare(double term) {
+// %%
+double serverShare(double term) {          // in % of all reads
     var run = readers(ms((long) (1_000 * term)), seconds(1)).run(seconds(300));
     return 100.0 * run.sent("Fetch") / run.sent("Read");
 }
-Chart savings(double... terms) {
-    double[] shares = DoubleStream.of(terms).map(term -> serverShare(term)).toArray();
-    double longest = Math.max(1, DoubleStream.of(terms).max().orElse(1));
-    double[] xs = IntStream.rangeClosed(0, 120).mapToDouble(i -> longest * i / 120).toArray();
-    return Chart.of("With a 10-second lease, %.0f%% of reads reach the server".formatted(serverShare(10)))
-            .subtitle("4 caches, each read once a second on average; no writes; 300 s")
-            .x("lease term (s)").y("reads that reach the server (%)").points("measured", terms, shares)
-            .paper("100 / (1 + term)", xs, DoubleStream.of(xs).map(term -> 100 / (1 + term)).toArray());
-}
-
-// %%
-savings(0, 1, 2, 5, 10, 20, 30)            // lease terms, in seconds
+savings(term -> serverShare(term), 0, 1, 2, 5, 10, 20, 30)     // terms, in seconds
 
 // %% [markdown]
 // The measured points follow the formula, and most of the benefit comes from the first few seconds. The paper reaches the same conclusion:
