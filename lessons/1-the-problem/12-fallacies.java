@@ -18,17 +18,8 @@ import java.time.Duration;
 lesson("12-fallacies", "0.1")
 
 // %% jupyter={"source_hidden": true}
-// Helper: purchase(calls) is a server and its caller. Drawing: the same purchase on three networks
-Cluster<Node<?>> purchase(int calls) { return cluster(1, Server::new).with(1, () -> new Caller(calls)); }
-var nearby = purchase(10).latency(constant(ms(1))).run();
-var overseas = purchase(10).latency(constant(ms(45))).run();
-Duration annDone = Caller.in(nearby.nodes()).finished(), bobDone = Caller.in(overseas.nodes()).finished(), shown = ms(1_200);
-nearby.timeline().bar("Ann", ms(0), annDone, "waits").bar("Ann", annDone, shown, "done after " + annDone.toMillis() + " ms")
-        .bar("Bob", ms(0), bobDone, "waits for ten round trips").bar("Bob", bobDone, shown, "done after " + bobDone.toMillis() + " ms")
-        .bar("Cem", ms(0), shown, "hangs forever").tone("wait", "waits").tone("good", "done").tone("harm", "hangs")
-        .rows("Ann", "Bob", "Cem").icon("Ann Bob Cem", "person").between(ms(0), shown)
-        .title("The same purchase is instant, crawls, or never ends")
-        .subtitle("Ann is next to the server, Bob is overseas, and Cem’s first request is lost")
+// Drawing: the same purchase on three networks
+threePurchases()
 
 // %% [markdown]
 // The developer only ever saw Ann's case. The code assumes that messages take no time and always arrive, although no line says so. There
@@ -70,21 +61,12 @@ var question = "How many calls in a row does it take "
         + "for half of the purchases to fail?";
 predict(question, "", "about 10", "about 35", "about 70", "about 500")
 
-// %% jupyter={"source_hidden": true}
-// Helpers: one value for each x, and the prediction's option that comes nearest to half
-double[] each(double[] xs, DoubleUnaryOperator y) { return Arrays.stream(xs).map(y).toArray(); }
-String nearestToHalf() {
-    var distance = new TreeMap<Double, Integer>();
-    for (int calls : List.of(10, 35, 70, 500)) distance.put(Math.abs(stuck(calls, 50).share() - 0.5), calls);
-    return "about " + distance.firstEntry().getValue();
-}
-
 // %%
 double[] lengths = {1, 5, 10, 20, 35, 70};
 // share() is the fraction of the runs that got stuck.
 double[] finishing = each(lengths, n -> 100 - 100 * stuck((int) n, 200).share());
 double[] formula = each(lengths, n -> 100 * Math.pow(0.99, 2 * n));
-System.out.println(reveal(question, nearestToHalf()));
+System.out.println(reveal(question, nearestToHalf(n -> stuck(n, 50).share())));
 chart("Purchases that finish without retries").subtitle("one purchase per seed")
         .x("calls in a row").y("purchases that finish (%)").xFrom(0).yFrom(0).yTo(100)
         .line("measured", lengths, finishing)
@@ -100,11 +82,15 @@ chart("Purchases that finish without retries").subtitle("one purchase per seed")
 
 // %% tags=["check"]
 {
+    Duration annDone = Caller.in(purchase(10).latency(constant(ms(1))).run().nodes()).finished();
+    Duration bobDone = Caller.in(purchase(10).latency(constant(ms(45))).run().nodes()).finished();
+    assert Stream.of("done after 20 ms", "done after 900 ms").allMatch(threePurchases().text()::contains) : "the first picture";
     assert annDone.equals(ms(20)) && bobDone.equals(ms(900)) : bobDone;
     assert !Caller.in(purchase(10).partition(ms(0), ms(20), 1).run().nodes()).isDone() : "Cem hangs";
     double share = stuck(10, 1_000).share();
     assert share > 0.16 && share < 0.21 : share;
-    assert nearestToHalf().equals("about 35") : nearestToHalf();
+    String nearest = nearestToHalf(n -> stuck(n, 50).share());
+    assert nearest.equals("about 35") : nearest;
     for (int i = 0; i < lengths.length; i++)
         assert Math.abs(finishing[i] - 100 * Math.pow(0.99, 2 * lengths[i])) < 7 : Arrays.toString(finishing);
 }
@@ -117,15 +103,7 @@ chart("Purchases that finish without retries").subtitle("one purchase per seed")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the path of one call over a network
-sketch("What one call over a network involves", "client", "registry router", "server")
-        .icon("client", "person")
-        .arrow("client", "registry", "where?", "The client asks a registry, or name server, where the server is.")
-        .arrow("registry", "client", "address", "It gets an address, which is right for now.")
-        .arrow("client", "router", "request", "It encodes the request as bytes and sends them over a link of limited capacity.")
-        .arrow("router", "server", "request", "Routers that belong to others forward the bytes. They can delay, drop, read or change them.")
-        .arrow("server", "router", "response", "The server, perhaps another team's, decodes the request, does the work and responds.")
-        .arrow("router", "client", "response", "The response runs the same risks. Until it arrives, the client knows nothing.")
-        .role("client", "makes the call").role("registry", "knows addresses").role("router", "one of many").role("server", "does the work")
+pathOfOneCall()
 
 // %% [markdown]
 // Code that ignores these steps relies on assumptions that are known as the **fallacies of distributed computing**. The list grew at Sun
@@ -333,13 +311,7 @@ grade("12-till", Till.class)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: what Mallory does
-sketch("One message from the owner, three at the door", "owner", "Mallory", "door")
-        .icon("owner Mallory", "person")
-        .arrow("owner", "Mallory", "open", "The owner wants the door to open once.")
-        .arrow("Mallory", "door", "original", "Mallory forwards the message, as a router should.")
-        .arrow("Mallory", "door", "replay", "Later he sends a copy, which is the same in every byte.")
-        .arrow("Mallory", "door", "forgery", "He also writes a new message, and puts the owner's name on it.")
-        .role("owner", "may open the door").role("Mallory", "runs the router").role("door", "must tell them apart")
+whatMalloryDoes()
 
 // %% [markdown]
 // **Against forgeries, sign.** The name in a message proves nothing, because anyone can write it. So the owner adds a **signature**: a
@@ -376,27 +348,30 @@ class NameOnly extends SignatureOnly {
     @Override boolean isAuthentic(Signed<Open> message) { return true; }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: the owner's ten messages, Mallory, and openings(door), which counts what the door accepts
+// %% [markdown]
+// The owner sends ten messages through Mallory, who can sign only with his own key.
+
+// %%
 class Owner extends Node<Object> implements ClientNode {
-    @Override protected void start() { for (int i = 1; i <= 10; i++) send(members().get(2), sign(new Open("owner", i))); }
+    @Override protected void start() {
+        NodeId mallory = members().get(2);
+        for (int i = 1; i <= 10; i++) send(mallory, sign(new Open("owner", i)));
+    }
     @Override protected void receive(NodeId from, Object message) {}
 }
-class Mallory extends Node<Signed<Open>> implements ClientNode {             // he can sign only with his own key
+class Mallory extends Node<Signed<Open>> implements ClientNode {
     @Override protected void receive(NodeId from, Signed<Open> message) {
+        NodeId door = members().getFirst();
         var forgery = sign(new Open("owner", message.content().number() + 1_000));
-        for (var copy : List.of(message, message, forgery)) send(members().getFirst(), copy);
+        for (var copy : List.of(message, message, forgery)) send(door, copy);
     }
-}
-String openings(Supplier<Door> kind) {
-    var door = (Door) cluster(1, kind).with(1, Owner::new).with(1, Mallory::new).run().orThrow().node(0);
-    var owners = door.accepted.stream().filter(message -> message.signer().index() == 1).toList();
-    long originals = owners.stream().distinct().count();
-    return "opens for %d originals, %d replays, %d forgeries"
-            .formatted(originals, owners.size() - originals, door.accepted.size() - owners.size());
 }
 
 // %%
+String openings(Supplier<Door> door) {
+    var run = cluster(1, door).with(1, Owner::new).with(1, Mallory::new).run();
+    return byOrigin(((Door) run.orThrow().node(0)).accepted);
+}
 // Each door gets ten messages of each kind.
 System.out.println("checks the name:       " + openings(NameOnly::new));
 System.out.println("and the signature:     " + openings(SignatureOnly::new));
@@ -469,23 +444,22 @@ class Visitor extends Node<Object> {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helper: a client's failed calls up to each moment, if the server moves at 1 s
-double[] moments = IntStream.rangeClosed(0, 200).mapToDouble(i -> i / 100.0).toArray();
-double[] failures(Duration ttl, boolean asksAfterFailure) {
-    var run = cluster(1, () -> new Registry(seconds(1), new There(NodeId.of(1), 1), new There(NodeId.of(2), 1)))
-            .with(2, Server::new).with(1, () -> new Visitor(ttl, asksAfterFailure)).crash(1, seconds(1)).run(seconds(2));
-    var failedAt = ((Visitor) run.node(3)).failedAt;
-    return each(moments, moment -> failedAt.stream().filter(at -> at <= 1_000 * moment).count());
+// %%
+double[] failures(Duration ttl, boolean asksAfterFailure) {    // so far, at each moment
+    There before = new There(NodeId.of(1), 1), after = new There(NodeId.of(2), 1);
+    var run = cluster(1, () -> new Registry(seconds(1), before, after))
+            .with(2, Server::new).with(1, () -> new Visitor(ttl, asksAfterFailure))
+            .crash(1, seconds(1)).run(seconds(2));
+    return runningCount(((Visitor) run.node(3)).failedAt);
 }
 
 // %%
 Duration forever = seconds(3_600), ttl = ms(600);
 chart("Failed calls after the server has moved").subtitle("one call every 40 ms")
         .x("time (s)").y("failed calls so far").mark(1, "the move")
-        .line("keeps the address", moments, failures(forever, false))
-        .line("TTL of " + ttl.toMillis() + " ms", moments, failures(ttl, false))
-        .line("asks after a failure", moments, failures(forever, true))
+        .line("keeps the address", moments(), failures(forever, false))
+        .line("TTL of " + ttl.toMillis() + " ms", moments(), failures(ttl, false))
+        .line("asks after a failure", moments(), failures(forever, true))
 
 // %% [markdown]
 // A line stops rising when its client has recovered. The client that keeps the address fails on every call from then on, as if the address
