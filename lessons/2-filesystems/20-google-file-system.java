@@ -18,61 +18,8 @@ import distsys.wild.*;
 lesson("20-google-file-system", "0.1")
 
 // %% jupyter={"source_hidden": true}
-// Helpers: clients that append and retry, a master that appoints cs1, a base for our first chunkservers, and a cluster of these
-record Job(String name, Duration at, int blocks, List<Integer> servers) {
-    Job size(int n) {
-        if (n > Chunk.BLOCKS) throw new IllegalArgumentException("a record must fit into one chunk of " + Chunk.BLOCKS + " blocks");
-        return new Job(name, at, n, servers);
-    }
-    Job to(Integer... nodes) {
-        for (int node : nodes) {
-            if (node < 1 || node > 3) throw new IllegalArgumentException("there is no chunkserver " + node + "; choose from 1, 2 and 3");
-        }
-        return new Job(name, at, blocks, List.of(nodes));
-    }
-}
-Job appends(String name, Duration at) { return new Job(name, at, 1, List.of(1)); }
-class RecordClient extends Node<Object> implements ClientNode {
-    final transient Job job;
-    int chunk, offset = -1, retries = 2;
-    RecordClient(Job job) { this.job = job; }
-    @Override protected void start() { after(job.at(), "begin"); }
-    @Override protected void receive(NodeId from, Object msg) {
-        if (msg instanceof Primary.Done done) { offset = done.offset(); return; }
-        if (msg instanceof Primary.Failed && retries-- <= 0) return;
-        if (msg instanceof Primary.NextChunk) chunk++;
-        for (int to : job.servers()) send(members().get(to), new Primary.Append(chunk, new Data(job.name(), job.blocks())));
-    }
-}
-class FixedMaster extends Node<Object> {             // cs1 is the primary of two chunks, forever
-    @Override protected void start() {
-        for (int chunk : List.of(0, 1)) send(members().get(1), new Primary.Lease(chunk, 1, List.copyOf(members().subList(2, 4)), 0));
-    }
-    @Override protected void receive(NodeId from, Object msg) {}
-}
-abstract class BasicChunkserver extends Primary {    // ignores the secondaries' answers
-    @Override protected void stored(Mutation mutation, boolean ok) {}
-}
-Cluster<Node<?>> gfsWithMaster(Supplier<? extends Node<?>> master, Supplier<Primary> server, Job... jobs) {
-    Cluster<Node<?>> all = cluster(1, master).with(3, server);
-    var names = new ArrayList<>(List.of("master", "cs1", "cs2", "cs3"));
-    for (Job job : jobs) { all = all.with(1, () -> new RecordClient(job)); names.add(job.name()); }
-    return all.names(names.toArray(String[]::new)).latency(constant(ms(2))).until(ms(200));
-}
-Cluster<Node<?>> gfsWith(Supplier<Primary> server, Job... jobs) {
-    return gfsWithMaster(FixedMaster::new, server, jobs);
-}
-
-// %% jupyter={"source_hidden": true}
 // Drawing: the three replicas as rows of blocks, here after one failed disk write
-distsys.see.LogBlocks drawReplicas(Run<?> run) {
-    var rows = run.logs("disk.chunk 0").asBlocks().at(seconds(600))
-            .subtitle("each row is one server's copy, and each record is named after the client that appended it");
-    return run.sent("Done") == 0 ? rows : rows.replies("Done", "Failed");
-}
-var retried = gfsWith(Chunkserver::new, appends("Ann", ms(10)), appends("Bob", ms(20)))
-        .fault(new Fault.DiskFull(ms(20), ms(30), 3)).run();
-drawReplicas(retried).title("Ann and Bob append one record each. Both succeed, yet the three copies differ")
+threeCopiesDiffer()
 
 // %% [markdown]
 // Three servers each hold a copy of the same file, to which Ann and Bob have each added one entry, or *record*. Bob's first attempt failed
@@ -107,17 +54,7 @@ drawReplicas(retried).title("Ann and Bob append one record each. Both succeed, y
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the architecture, and one read
-sketch("The master knows where the chunks are; the chunkservers hold the data", "client master", "cs1 cs2 cs3 cs4")
-        .icon("client", "person")
-        .subtitle("one read from the file /web, which consists of the chunks A to D")
-        .role("cs1 cs2 cs3 cs4", "chunkserver")
-        .holds("client", "wants offset 200 MB").holds("master", "/web = A B C D")
-        .holds("cs1", "chunks A B C").holds("cs2", "chunks A B D").holds("cs3", "chunks A C D").holds("cs4", "chunks B C D")
-        .arrow("client", "master", "fourth chunk?", "The client asks the master for the fourth chunk of /web.")
-        .arrow("master", "client", "D: cs2 cs3 cs4", "The master answers that this is D, and says which servers have it.")
-        .arrow("client", "cs2", "D, from 8 MB", "The client asks one replica for the bytes.")
-        .arrow("cs2", "client", "data", "The chunkserver sends them directly to the client.")
-        .things("A B C D").follow("D").data("data").mark("data", "Not via the master")
+oneRead()
 
 // %% [markdown]
 // This client wants to read from 200 MB into the file. Such a position is called an *offset*. The first three chunks hold 192 MB, so the
@@ -291,25 +228,6 @@ grade("20-append", MyPrimary.class)
 // That chunk has a primary of its own, so one part might fail, or another record might land between the two. Either way, Eve's record would
 // no longer be in one piece.
 
-// %% jupyter={"source_hidden": true}
-// Helper and drawing: a chunk with 8 blocks left, and where the last client's record ends up
-Chunkserver nearlyFull() { return new Chunkserver(Map.of(0, 56)); }
-Sketch drawChunks(Run<?> run) {
-    var client = (RecordClient) run.nodes().getLast();
-    String name = client.job.name(), request = "append " + client.job.blocks() + " blocks", home = "chunk" + client.chunk;
-    int padding = Collections.frequency(((Primary) run.node(1)).chunk(0).blocks(), Chunk.GAP);
-    String fate = client.chunk == 0 ? "fits into the first chunk" : "does not fit, so all of it goes into the next chunk";
-    var drawn = sketch(name + "'s record " + fate, name, "chunk0 chunk1").icon("chunk0 chunk1", "disk").icon(name, "person")
-            .follow(name, "padding", "records")
-            .subtitle("two chunks of one file; each stands for its primary and secondaries").holds("chunk1", "empty");
-    if (client.chunk > 0) drawn = drawn.arrow(name, "chunk0", request, name + " asks the primary of the file’s last chunk.")
-            .arrow("chunk0", name, "try the next chunk", "There is too little room, so the primary pads the chunk.")
-            .holds("chunk0", "records padding").mark("chunk0", "Closed with " + padding + " blocks of padding");
-    return drawn.arrow(name, home, request, name + " sends the whole record to a chunk that has room.")
-            .arrow(home, name, "done, at offset " + client.offset, "The record is stored in one piece. The offset is within this chunk.")
-            .holds(home, client.chunk == 0 ? "records " + name : name);
-}
-
 // %%
 var padded = gfsWith(() -> nearlyFull(),                 // 56 of 64 blocks are used
         appends("Eve", ms(10)).size(12)).run();          // in blocks; try 8
@@ -337,24 +255,6 @@ grade("20-append", MyPrimary.class)
 // replace it anyway: at 30 s, the master makes cs2 the primary, with cs3 as its only secondary. But cs1 is alive, and Ann can still reach
 // it.
 
-// %% jupyter={"source_hidden": true}
-// Helper: a master that appoints cs1 for a limited time, and later cs2
-class Appointer extends Node<Object> {
-    final Duration validFor, successorAfter;
-    Appointer(Duration validFor, Duration successorAfter) { this.validFor = validFor; this.successorAfter = successorAfter; }
-    @Override protected void start() { send(members().get(1), new Primary.LeaseOffer(0)); }
-    @Override protected void receive(NodeId from, Object msg) {
-        if (msg.equals("successor")) send(members().get(2), new Primary.LeaseOffer(0));
-        if (msg instanceof Primary.LeaseRequest request) {
-            int n = from.index();                    // server n leads version n, with the servers after it as secondaries
-            var lease = new Primary.Lease(0, n, List.copyOf(members().subList(n + 1, 4)), (int) validFor.toMillis());
-            grant(from, lease, request.askedAt());
-            if (n == 1) after(successorAfter, "successor");
-        }
-    }
-    void grant(NodeId server, Primary.Lease lease, Duration askedAt) { send(server, new Primary.LeaseGrant(lease, askedAt)); }
-}
-
 // %%
 // cs1 may act as the primary for validFor; the master appoints cs2 at cs2From
 Run<?> failover(Duration validFor, Duration cs2From) {
@@ -376,14 +276,6 @@ drawReplicas(twoPrimaries).title("Whose record is at offset 1?")
 // The way out is to agree on the end in advance. In our model, cs1 asks to be the primary, and the master replies, "Yes, for 60 seconds." A
 // permission that expires like this is a **lease**. While all is well, the master keeps extending it in its replies to the heartbeats. But
 // if the two lose touch, cs1 stops on its own when the time is up, so the master only has to wait that long before it appoints cs2.
-
-// %% jupyter={"source_hidden": true}
-// Drawing: who holds a lease, and when
-Object drawLeases(Run<?> run) {
-    return run.timeline().rows("cs1", "cs2").timer("Over", "holds the lease").tone("work", "holds")
-            .mark(e -> e.kind() == Kind.SEND && e.type().equals("Failed") && e.from().name().equals("cs1"), "cs1 refuses the record")
-            .title("Who may act as the primary, and when?").subtitle("each bar is one lease");
-}
 
 // %%
 var leased = failover(seconds(60), seconds(61));   // a lease of 60 s; cs2 from 61 s
@@ -427,19 +319,7 @@ grade("20-append", MyPrimary.class)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the data flow and the control flow of one append
-sketch("The data travels along a chain, and the primary only says where to put it", "client master", "cs2 cs1 cs3")
-        .icon("client", "person")
-        .subtitle("one record append: thick arrows carry the data, and thin ones are control messages")
-        .role("cs1", "primary").role("cs2 cs3", "secondary")
-        .arrow("client", "master", "which servers?",
-                "The client looks up the last chunk’s replicas and primary. If no lease is running, the master grants one.")
-        .arrow("client", "cs2", "data", "The client sends the data to the nearest replica, which passes it on. Each keeps it in memory.")
-        .arrow("cs2", "cs1", "data", "cs2 passes the data on.").arrow("cs1", "cs3", "data", "So does cs1.")
-        .arrow("client", "cs1", "append it", "The client asks the primary, which checks its lease and that the record fits.")
-        .arrow("cs1", "cs2", "offset", "The primary writes the record, and sends cs2 the offset. cs2 writes its copy there, and answers.")
-        .arrow("cs1", "cs3", "offset", "At the same time, the primary sends the offset to cs3, which does likewise.")
-        .arrow("cs1", "client", "done", "If all succeed, the primary returns the offset. After an error or a timeout, the client retries.")
-        .follow("data").data("data").mark("master", "Never sees the data")
+oneAppend()
 
 // %% [markdown]
 // The thick arrows are the *data flow*. They need not start at the primary, so they can take the fastest route. Each machine sends the data
@@ -461,16 +341,17 @@ sketch("The data travels along a chain, and the primary only says where to put i
 // %% tags=["check"]
 List<String> copies(Run<?> run) { return IntStream.of(1, 2, 3).mapToObj(i -> ((Primary) run.node(i)).chunk(0).toString()).toList(); }
 {
+    var retried = bobRetries();
     assert copies(retried).equals(List.of("Ann Bob Bob", "Ann Bob Bob", "Ann · Bob")) && retried.sent("Done") == 2 : copies(retried);
     assert copies(unordered).equals(List.of("Bob Ann", "Ann Bob", "Ann Bob")) : copies(unordered);
     String third = copies(early).get(2);
     assert copies(early).equals(List.of(third + " Cy", third + " Cy", third)) && early.sent("Done") == 3 : copies(early);
     assert copies(refused).equals(List.of("Ann Bob Cy Bob", "Ann Bob Cy Bob", "Ann · Cy Bob")) : copies(refused);
     assert copies(padded).stream().allMatch(copy -> copy.equals("stock ".repeat(56) + "· ".repeat(7) + "·")) : copies(padded);
-    assert padded.node(4) instanceof RecordClient eve && eve.chunk == 1 && eve.offset == 0 : "Eve's record opens the next chunk";
+    assert padded.node(4) instanceof RecordClient eve && eve.chunk() == 1 && eve.offset() == 0 : "Eve's record opens the next chunk";
     assert drawChunks(padded).text().contains("does not fit") : drawChunks(padded);
     var fitting = gfsWith(() -> nearlyFull(), appends("Eve", ms(10)).size(8)).run();
-    assert drawChunks(fitting).text().contains("fits into") && ((RecordClient) fitting.node(4)).offset == 56 : drawChunks(fitting);
+    assert drawChunks(fitting).text().contains("fits into") && ((RecordClient) fitting.node(4)).offset() == 56 : drawChunks(fitting);
     assert drawLeases(leased).toString().contains("cs1 refuses the record") : drawLeases(leased);
     assert copies(twoPrimaries).equals(List.of("Cy Ann", "Cy Bob", "Cy Bob")) && twoPrimaries.sent("Done") == 2 : copies(twoPrimaries);
     assert copies(leased).equals(List.of("Cy", "Cy Bob", "Cy Bob")) && leased.sent("Failed") > 0 : copies(leased);
@@ -481,7 +362,7 @@ List<String> copies(Run<?> run) { return IntStream.of(1, 2, 3).mapToObj(i -> ((P
     // What the master sends to cs1, or cs1 to the master, takes 20 s. Ann asks cs1 while cs2 is the primary.
     class CountsFromArrival extends Appointer {
         CountsFromArrival() { super(seconds(60), seconds(61)); }
-        @Override void grant(NodeId server, Primary.Lease lease, Duration askedAt) { send(server, lease); }
+        @Override protected void grant(NodeId server, Primary.Lease lease, Duration askedAt) { send(server, lease); }
     }
     BiFunction<Supplier<Appointer>, Fault, List<String>> outcome = (master, lag) -> copies(gfsWithMaster(master, Chunkserver::new,
             appends("Bob", seconds(85)).to(2), appends("Ann", seconds(90))).fault(lag).run(seconds(95)));
@@ -553,26 +434,7 @@ distsys.problems.Problems.named("gfs-read", 20)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: one write, in the library's GFS
-class OneWrite extends FileClient {
-    OneWrite() { super(16); }
-    @Override protected void next() { if (megabytes() == 0) write("file", 0, new Data("A", 1)); }
-}
-cluster(1, Master::new).with(3, () -> new Chunkserver(Map.<Integer, Integer>of())).with(1, OneWrite::new)
-        .names("master", "cs1", "cs2", "cs3", "client").latency(constant(ms(2))).run(seconds(1))
-        .view().colour("{leases?primary}").rows().clients("client").role("cs2 cs3", "secondary").role("master", "grants leases")
-        .routine("Alive", "Here", "Received", "LeaseOffer", "LeaseRequest").data("Push").timers()
-        .label("LeaseOffer", "offer").label("LeaseRequest", "request").label("LeaseGrant", "lease")
-        .label("Find", "primary?").label("Found", "locations").label("Push", "data").label("Received", "got it")
-        .label("Write", "write").label("Put", "apply").label("Stored", "applied").label("Done", "done")
-        .note("Find", "The client asks the master for the chunk’s primary.")
-        .note("LeaseGrant", "There is none, so the master grants a lease.")
-        .note("Found", "The master names the primary and the secondaries.")
-        .note("Push", "The data travels along a chain. Each replica buffers it and confirms.")
-        .note("Write", "The client asks the primary to write the buffered data.")
-        .note("Put", "The primary numbers the write, applies it, and tells the secondaries.")
-        .note("Stored", "They apply writes in that order, and confirm.")
-        .note("Done", "All replicas have it, so the primary reports success.")
-        .request("Find", -1).until("Done").title("A write: first the data spreads (thick), then the primary orders it (thin)").diagram()
+oneWrite()
 
 // %% [markdown]
 // A write has three phases:
@@ -853,28 +715,25 @@ class MiniClient extends GfsNode implements ClientNode {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: a master with three chunkservers and these clients; what the clients saw; the cards and arrows of the view
+// %% [markdown]
+// `gfs` puts a master, three chunkservers and some clients together, and `results` says what the clients saw.
+
+// %%
 Cluster<Node<?>> gfs(List<Supplier<MiniClient>> clients) {
     Cluster<Node<?>> all = cluster(1, MiniMaster::new).with(3, MiniChunkserver::new);
     for (var client : clients) all = all.with(1, client);
-    return all.names(Arrays.copyOf("master cs1 cs2 cs3 Ann Bob Cy".split(" "), 4 + clients.size()));
+    String[] names = {"master", "cs1", "cs2", "cs3", "Ann", "Bob", "Cy"};
+    return all.names(Arrays.copyOf(names, 4 + clients.size()));
 }
 String results(Run<?> run) {
     var lines = new ArrayList<String>();
-    for (int i = 4; i < run.nodes().size(); i++) {
-        var client = (MiniClient) run.node(i);
-        String name = List.of("Ann", "Bob", "Cy").get(i - 4);
-        lines.add(name + ": " + String.join("; ", client.results) + (client.todo.isEmpty() ? "" : " (still waiting)"));
+    for (MiniClient client : run.nodesOf(MiniClient.class)) {
+        String name = List.of("Ann", "Bob", "Cy").get(lines.size());
+        String rest = client.todo.isEmpty() ? "" : " (still waiting)";
+        lines.add(name + ": " + String.join("; ", client.results) + rest);
     }
     return String.join("\n", lines);
 }
-UnaryOperator<ClusterView> cards = view -> view.colour("role").badge("version {version}").row("chunk", "{chunk.blocks}")
-        .row("operation log", "operationLog").clients("MiniClient").tiers("MiniClient master", "MiniChunkserver")
-        .routine("Heartbeat").data("Push", "Content").timers("LeaseOver").label("Lookup", "Lookup")
-        .note("Lookup", "The client asks where the chunk is.").note("NewVersion", "The master sends a new version number to the replicas.")
-        .note("VersionSaved", "Each saves it to disk and confirms.").note("Lease", "The master logs the version and grants the lease.")
-        .note("Locations", "Only now does the client get its answer.");
 
 // %% [markdown]
 // Ann writes a block and reads it back. Press **Play**, and watch the version reach all three replicas before the lease is granted. The
@@ -883,7 +742,7 @@ UnaryOperator<ClusterView> cards = view -> view.colour("role").badge("version {v
 // %%
 var normal = gfs(List.of(() -> new MiniClient().writes(1, "A").reads(2)))
         .latency(constant(ms(2))).run(seconds(4));
-normal.view(cards).request("Lookup").until("Locations")
+gfsView(normal).request("Lookup").until("Locations")
         .title("A new version and a lease come before the first write")
 
 // %% [markdown]
@@ -994,13 +853,14 @@ predict(question, "", "Ann's two pieces, or Bob's",
 //
 // <!-- reveal -->
 
-// %% jupyter={"source_hidden": true}
-// Helper: the state of the chunk at the end of a run, in the paper's terms
-String stateOfChunk(Run<?> run) {
-    var copies = IntStream.of(1, 2, 3).mapToObj(i -> ((MiniChunkserver) run.node(i)).chunk).distinct().toList();
+// %%
+String stateOfChunk(Run<?> run) {                    // at the end of the run
     if (results(run).contains("waiting")) return "unfinished";
+    var copies = run.nodesOf(MiniChunkserver.class).stream()
+            .map(server -> server.chunk).distinct().toList();
     if (copies.size() > 1) return "inconsistent";
-    return copies.getFirst().blocks().stream().distinct().count() == 1 ? "defined" : "consistent but undefined";
+    long writers = copies.getFirst().blocks().stream().distinct().count();
+    return writers == 1 ? "defined" : "consistent but undefined";
 }
 
 // %%
@@ -1017,8 +877,7 @@ seen
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from these runs
-reveal(question, seen.containsKey("inconsistent") ? "or one of each, depending on the replica"
-        : seen.containsKey("consistent but undefined") ? "or one of each, the same on all replicas" : "Ann's two pieces, or Bob's")
+reveal(question, whatAReaderMayFind(seen.keySet()))
 
 // %% [markdown]
 // The primary orders single requests, not whole writes. In this order, for example, the file ends up as something that neither client
@@ -1035,25 +894,6 @@ reveal(question, seen.containsKey("inconsistent") ? "or one of each, depending o
 //
 // The next picture is one record append without a master. `Put` is the message that `forward` sends, and `Stored` is a secondary's answer.
 // Each dot is one step, and a crash can interrupt a step. Click a message to crash its sender at that point.
-
-// %% jupyter={"source_hidden": true}
-// Helpers: the library's chunkserver (Replica) and client (Author); the last server's disk may refuse some writes
-Cluster<Node<?>> appenders(int diskErrors, int clients) {
-    return cluster(3, () -> new Replica(diskErrors)).with(clients, () -> new Author(true, 3))
-            .names(Arrays.copyOf(new String[] {"n0", "n1", "n2", "Ann", "Bob"}, 3 + clients));
-}
-Chunk replica(Run<?> run, int i) { return ((Replica) run.node(i)).chunk(0); }
-String contents(Run<?> run) {
-    return IntStream.range(0, 3).mapToObj(i -> "n" + i + " has  " + replica(run, i)).collect(Collectors.joining("\n"));
-}
-boolean identical(Run<?> run) { return IntStream.range(0, 3).mapToObj(i -> replica(run, i)).distinct().count() == 1; }
-boolean acknowledged(Run<?> run) { return run.nodes().stream().allMatch(n -> !(n instanceof Author a) || a.succeeded()); }
-Cluster<Node<?>> annAlone() { return appenders(0, 1); }
-distsys.see.LogBlocks chunks(Run<?> run) {
-    return run.logs("disk.chunk 0").asBlocks().roles("copy 1", "copy 2", "copy 3").replies("Done", "Failed").at(seconds(60))
-            .title("The three copies of the file end up " + (identical(run) ? "identical" : "different"))
-            .subtitle("each row is one server's copy of the file; each block is a record, named after the client that appended it");
-}
 
 // %%
 var once = annAlone().run(ms(200));                  // one append; n0 is the primary
@@ -1073,15 +913,10 @@ once.touch().title("No disk fails here. Can one crash make the replicas differ?"
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the replicas after a crash in the middle of the primary's step
-Run<?> crashAfterPuts(int sent) {
-    var puts = once.trace().ofKind(Kind.SEND).stream().filter(e -> e.type().equals("Put")).toList();
-    return once.crashingAfter(puts.get(sent - 1).seq(), null);
-}
-knob("Put messages sent", List.of(2, 1), sent -> chunks(crashAfterPuts(sent)).roles("primary", "secondary", "secondary")
-        .title("The primary crashes after sending " + sent + " of its 2 Put messages"))
+knob("Put messages sent", List.of(2, 1), sent -> crashAfterPuts(once, sent))
 
 // %% tags=["check"]
-assert chunks(crashAfterPuts(1)).text().contains("n1: Ann. n2: missing. At 0, Ann has no reply") : chunks(crashAfterPuts(1));
+assert crashAfterPuts(once, 1).text().contains("n1: Ann. n2: missing. At 0, Ann has no reply") : crashAfterPuts(once, 1);
 
 // %% [markdown]
 // Table 1 of the paper sums up these guarantees:
@@ -1094,42 +929,8 @@ assert chunks(crashAfterPuts(1)).text().contains("n1: Ann. n2: missing. At 0, An
 // and at most one failed disk write.
 
 // %% jupyter={"source_hidden": true}
-// Helpers: every outcome of writes or appends
-String region(State<Node<?>> s, int from, int blocks) {
-    var copies = IntStream.range(0, 3)
-            .mapToObj(i -> s.onDisk(i, "chunk 0") instanceof Chunk chunk ? chunk.from(from, blocks) : List.of()).distinct().toList();
-    if (copies.size() > 1) return "inconsistent";
-    return List.of("nothing", "defined", "undefined").get((int) copies.getFirst().stream().distinct().count());
-}
-List<Author> authors(State<Node<?>> s) { return s.nodes().stream().filter(n -> n instanceof Author).map(n -> (Author) n).toList(); }
-
-/** The kinds of region left when all clients have succeeded (or, with one attempt, failed). Appends are judged block by block. */
-String outcomes(boolean appends, int clients, int attempts) {
-    Predicate<State<Node<?>>> over = s -> authors(s).stream().allMatch(a -> attempts == 1 ? a.failed() : a.succeeded());
-    Exploration<Node<?>> all = explore(3, () -> new Replica(1)).with(clients, () -> new Author(appends, attempts)).always("told",
-            s -> !appends || attempts == 1 || !over.test(s) || region(s, authors(s).getFirst().offset(), 1).equals("defined"));
-    var kinds = List.of("defined", "undefined", "inconsistent");
-    for (String kind : kinds) {
-        all = all.sometimes(kind, s -> over.test(s)
-                && (appends ? IntStream.range(0, 3).anyMatch(block -> region(s, block, 1).equals(kind)) : region(s, 0, 2).equals(kind)));
-    }
-    if (!all.isExhaustive() || !all.holds("told")) return "not known, or a record is missing";
-    return kinds.stream().filter(all::holds).collect(Collectors.joining(", "));
-}
-var guarantees = comparison("Table 1 of the paper, on three replicas");
-void test(String operation, String paper, String expected, String found, String remark) {
-    guarantees.check(found.equals(expected), operation, paper, found, remark);
-}
-{
-    String mixed = "defined interspersed with inconsistent";
-    test("write, alone", "defined", "defined", outcomes(false, 1, 2), "");
-    test("write, concurrent", "consistent but undefined", "defined, undefined", outcomes(false, 2, 2), "defined only by luck");
-    test("write, failed", "inconsistent", "inconsistent", outcomes(false, 1, 1), "");
-    test("append, alone", mixed, "defined, inconsistent", outcomes(true, 1, 2), "");
-    test("append, concurrent", mixed, "defined, inconsistent", outcomes(true, 2, 2), "");
-    test("append, failed", "inconsistent", "inconsistent", outcomes(true, 1, 1), "");
-}
-guarantees
+// Table: every outcome of writes and appends, beside the paper's
+guarantees()
 
 // %% [markdown]
 // Keeping replicas identical would mean undoing or finishing every failed mutation, even after the primary's crash. GFS stays simple by
@@ -1138,9 +939,13 @@ guarantees
 // file under a temporary name and rename it when it is complete: changes to names are atomic, because the master alone makes them.
 
 // %% tags=["check"]
+String contents(Run<?> run) {
+    return IntStream.range(0, 3).mapToObj(i -> "n" + i + " has  " + replica(run, i)).collect(Collectors.joining("\n"));
+}
 {
     assert seen.keySet().equals(Set.of("defined", "consistent but undefined")) : seen;
-    assert guarantees.agrees() : guarantees;
+    var table = guarantees();
+    assert table.agrees() : table;
     assert identical(once) && acknowledged(once) : contents(once);
     var torn = once.crashingBefore(7, null);
     assert !identical(torn) && !acknowledged(torn) && replica(torn, 1).length() == 1 && replica(torn, 2).length() == 0 : contents(torn);
@@ -1163,24 +968,28 @@ var together = "Sixteen clients append to the same file. "
         + "What limit does the network set on their total throughput?";
 predict(together, "", "12.5 MB/s", "67 MB/s", "125 MB/s", "200 MB/s")
 
-// %% jupyter={"source_hidden": true}
-// Helpers: the paper's test cluster, with the library's GFS; the answer is the lowest limit that our run stays under
-Machine paperMachine() { return new Machine(2, 1, 2, ms(10), 37.5e6, 12.5e6); }     // two disks, each three times as fast as the card
-double throughput(int clients, Supplier<FileClient> client) {                       // in MB/s, over 15 s
-    var stock = IntStream.range(0, 40).boxed().collect(Collectors.toMap(chunk -> chunk, chunk -> Chunk.BLOCKS));     // 40 full chunks
-    return cluster(1, Master::new).with(16, () -> new Chunkserver(stock)).with(clients, client)
-            .machine(paperMachine()).machine(0, Machine.PLAIN).uplink(125e6, IntStream.range(17, 17 + clients).toArray())
+// %%
+double throughput(int clients, Supplier<FileClient> client) {    // in MB/s, over 15 s
+    var stock = new HashMap<Integer, Integer>();                 // 40 full chunks
+    for (int chunk = 0; chunk < 40; chunk++) stock.put(chunk, Chunk.BLOCKS);
+    return cluster(1, Master::new).with(16, () -> new Chunkserver(stock))
+            .with(clients, client).machine(paperMachine()).machine(0, Machine.PLAIN)
+            .uplink(125e6, IntStream.range(17, 17 + clients).toArray())
             .latency(constant(micros(200))).until(seconds(15)).seeds(1, 1)
-            .map(run -> run.nodes().stream().mapToLong(n -> n instanceof FileClient c ? c.megabytes() : 0).sum() / 15.0).getFirst();
+            .map(run -> run.nodesOf(FileClient.class).stream()
+                    .mapToLong(FileClient::megabytes).sum() / 15.0).getFirst();
 }
-class Appender extends FileClient {
+class Appender extends FileClient {                              // the library's client
     int number;
     Appender() { super(1); }
-    @Override protected void next() { append("one file", new Data(id() + "-" + number++, 1)); }
+    protected void next() { append("one file", new Data(id() + "-" + number++, 1)); }
 }
 double shared = throughput(16, Appender::new);
-System.out.printf("Our sixteen clients append %.1f MB/s in total.%n", shared);
-reveal(together, Stream.of("12.5", "67", "125", "200").filter(limit -> shared <= Double.parseDouble(limit)).findFirst().get() + " MB/s")
+System.out.println("Our sixteen clients append %.1f MB/s in total.".formatted(shared));
+
+// %% jupyter={"source_hidden": true}
+// The answer to the prediction: the lowest limit that our run stays under
+reveal(together, lowestLimit(shared))
 
 // %% [markdown]
 // All appends go to the file's last chunk, so all data passes through the same three cards, however many clients there are. The paper
@@ -1203,34 +1012,7 @@ reveal(together, Stream.of("12.5", "67", "125", "200").filter(limit -> shared <=
 
 // %% jupyter={"source_hidden": true}
 // Drawing: two of the library's chunkservers die at 10 s, under a master with and without priorities
-class NoPriority extends Master {
-    NoPriority() { super(9); }
-    @Override protected int urgency(int copies) { return 0; }
-}
-/** The number of chunks with only one replica, ten times a second. */
-double[] atRisk(Supplier<Master> master) {
-    var random = new SplittableRandom(1);
-    var disks = Stream.generate(() -> new TreeMap<Integer, Integer>()).limit(23).toList();
-    for (int chunk = 0; chunk < 120; chunk++) {
-        boolean both = chunk % 24 == 23;
-        int[] places = {both ? 0 : chunk % 2, both ? 1 : 2 + random.nextInt(10), 12 + random.nextInt(11)};
-        for (int place : places) disks.get(place).put(chunk, 40);
-    }
-    Cluster<Node<?>> all = cluster(1, master).with(0, Chunkserver::new);
-    for (var disk : disks) all = all.with(1, () -> new Chunkserver(disk));
-    double[] known = all.machine(paperMachine()).machine(0, Machine.PLAIN).latency(constant(micros(200))).crash(1, seconds(10))
-            .crash(2, seconds(10)).until(seconds(140)).probe("at risk", ms(100), nodes -> ((Master) nodes.getFirst()).below(2))
-            .seeds(1, 1).map(run -> run.series("at risk").values()).getFirst();
-    for (int i = 100; i < known.length && known[i] == 0; i++) known[i] = 5;         // at risk before the master knows it, too
-    return known;
-}
-long secondsAtRisk(double[] chunks) { return Math.round(Arrays.stream(chunks).filter(n -> n > 0).count() / 10.0); }
-double[] urgent = atRisk(() -> new Master(9)), inOrder = atRisk(NoPriority::new);
-double[] time = IntStream.range(0, urgent.length).mapToDouble(i -> i / 10.0).toArray();
-chart("Chunks are at risk for %d s with priorities, and %d s without".formatted(secondsAtRisk(urgent), secondsAtRisk(inOrder)))
-        .subtitle("23 chunkservers, nine copies at a time, seed 1").x("time (s)").y("chunks with only one replica").yFrom(0)
-        .line("fewest replicas first", time, urgent).line("by chunk number", time, inOrder)
-        .mark(10, "two servers die").mark(40, "the master notices")
+twoServersDie()
 
 // %% [markdown]
 // One more failure could destroy a chunk that has a single replica, so GFS copies the chunks with the fewest replicas first. Here that
@@ -1253,6 +1035,7 @@ chart("Chunks are at risk for %d s with priorities, and %d s without".formatted(
 // %% tags=["check"]
 {
     assert shared > 6 && shared <= 12.5 : shared;
+    double[] urgent = atRisk(true), inOrder = atRisk(false);
     assert secondsAtRisk(urgent) == 43 && secondsAtRisk(inOrder) == 120 : secondsAtRisk(urgent) + " and " + secondsAtRisk(inOrder);
     assert Arrays.stream(urgent).max().getAsDouble() == 5 && urgent[405] == 5 : urgent[405];
 }
@@ -1374,7 +1157,7 @@ real.stop();
 // - Let `MiniClient` forget its cached locations after 30 seconds. What does Bob read in "Three failures"? Does that rule out stale
 //   reads?
 // - Run the appendix with `MyPrimary` as the chunkserver: `with(16, MyPrimary::new)` in `throughput`. Are appends as fast as before?
-//   `throughput` is in a collapsed cell under "How fast is it?", above. To see it, turn on **Show all cells**.
+//   `throughput` is under "How fast is it?", above.
 // - Let a chunkserver pass on every packet immediately: `super(1)` in `Tester`. What is the throughput with one writer, and with sixteen?
 // - According to the paper, Google's applications append to many files at the same time. In `Appending`, name the file
 //   `"file " + id().index() % 4`, so that four clients share each file. What throughput do sixteen clients get? What if each client uses
@@ -1404,10 +1187,6 @@ class Writing extends Tester {
 class Appending extends Tester {
     protected void next() { append("one file", next(1)); }
 }
-
-// %% jupyter={"source_hidden": true}
-// Helper: two rates as text
-String both(double[] rate) { return "%.1f → %.1f".formatted(rate[0], rate[1]); }
 
 // %%
 int few = 1, many = 16;                              // clients
