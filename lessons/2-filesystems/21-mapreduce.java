@@ -15,34 +15,8 @@ import distsys.run.Fault;
 lesson("21-mapreduce", "0.1")
 
 // %% jupyter={"source_hidden": true}
-// Helpers: the paper's sort on 60 of the library's workers, one of which is slow
-Cluster<Node<?>> sorters(boolean hasBackups, int slowdown) {
-    var cluster = cluster(1, () -> new Master(hasBackups)).with(1, () -> new UserProgram(515, 137)).machine(Machine.PLAIN)
-            .with(60, () -> new Worker<>(new Sort(), Sort.input(515))).machine(Sort.MACHINE).fifo()
-            .fault(new Fault.Straggler(ms(0), null, 30, slowdown));
-    for (int i = 0; i < 60; i++) cluster = cluster.fault(new Fault.Join(seconds(i), 2 + i));    // all have joined after a minute
-    return cluster;
-}
-Run<Node<?>> sort(Cluster<Node<?>> sorters) {
-    return sorters.until(nodes -> nodes.get(1) instanceof UserProgram user && user.finished() != null)
-            .seeds(1, 1).map(run -> run).getFirst();                        // a sweep over one seed records less, so it is faster
-}
-double took(Run<Node<?>> run) { return UserProgram.in(run.nodes()).finished().toMillis() / 1e3; }
-
-Busy taskRows(Run<Node<?>> run) {
-    return run.busy().naming("Read", "map").naming("Kept", "map").naming("Sorted", "reduce").naming("HalfWritten", "reduce")
-            .markSlowest().subtitle("60 machines sort 33 GB");
-}
-Busy compareSorts(String condition, Run<Node<?>> run, Run<Node<?>> other) {                 // on a time axis that fits both runs
-    return taskRows(run).between(ms(0), ms(1 + Math.round(1e3 * Math.max(took(run), took(other)))))
-            .title("%s, the sort takes %,.0f s instead of %,.0f s".formatted(condition, took(run), took(other)));
-}
-
-// %% jupyter={"source_hidden": true}
 // The opening picture: one machine among sixty is five times slower
-int slowdown = 5;
-var opening = sort(sorters(false, slowdown));
-taskRows(opening)
+oneStraggler()
 
 // %% [markdown]
 // Here sixty machines are sorting a large file. Each row is one machine, and its bars are the pieces of work, or **tasks**, that it runs.
@@ -157,34 +131,6 @@ grade("21-index", Index.class)
 // without talking to each other? Both compute a number from the key, a *hash* like Java's `hashCode()`, and choose part `hash(key) mod R`.
 // Follow "tea" through the shuffle:
 
-// %% jupyter={"source_hidden": true}
-// Drawing: which pairs each map task sends to each reduce task
-String listed(List<? extends Pair<?>> pairs) {
-    return pairs.isEmpty() ? "nothing" : pairs.stream().map(pair -> pair.key() + ": " + pair.value()).collect(Collectors.joining(", "));
-}
-<V> Sketch shuffle(Job<V> job, List<Split> input, int parts) {
-    Job<V> mapSide = new Job<>() {
-        public List<Pair<V>> map(String name, String text) { return job.map(name, text); }
-        public List<V> reduce(String key, List<V> values) { return job.combine(key, values); }
-        public int partition(String key, int count) { return job.partition(key, count); }
-    };
-    var regions = input.stream().map(split -> Sequential.run(mapSide, List.of(split), parts)).toList();
-    var result = Sequential.run(job, input, parts);
-    long moved = regions.stream().flatMap(List::stream).mapToLong(List::size).sum();
-    var drawing = sketch("The shuffle moves " + moved + " pairs, and brings equal keys together",
-            IntStream.range(0, input.size()).mapToObj(m -> "map" + m).collect(Collectors.joining(" ")),
-            IntStream.range(0, parts).mapToObj(r -> "reduce" + r).collect(Collectors.joining(" ")))
-            .subtitle("each map task is shown with its input, and each reduce task with its output");
-    for (int m = 0; m < input.size(); m++) {
-        for (int r = 0; r < parts; r++) {
-            String pairs = listed(regions.get(m).get(r));
-            drawing = drawing.holds("map" + m, input.get(m).text()).holds("reduce" + r, listed(result.get(r)))
-                    .arrow("map" + m, "reduce" + r, pairs, "Split %d’s pairs for part %d.".formatted(m, r));
-        }
-    }
-    return drawing;
-}
-
 // %%
 shuffle(new Count(), twoSplits, 2).follow("tea")   // R = 2; try 3
 
@@ -213,16 +159,7 @@ shuffle(new Count(), twoSplits, 2).follow("tea")   // R = 2; try 3
 
 // %% jupyter={"source_hidden": true}
 // Drawing: where the data of a job is stored
-sketch("Input and output are in GFS, but regions are on a worker’s own disk", "input", "master w1", "w2", "output")
-        .subtitle("steps 1 to 5, for one of the M map tasks and one of the R reduce tasks")
-        .role("input output", "in GFS").role("w1", "map worker").role("w2", "reduce worker")
-        .holds("master", "tasks, locations").holds("input", "M splits").holds("w1", "R regions on disk").holds("output", "R files")
-        .arrow("master", "w1", "map", "The master assigns a map task.")
-        .arrow("input", "w1", "split", "w1 maps its split, and stores the regions.")
-        .arrow("master", "w2", "reduce", "The master tells w2 where the regions are.")
-        .arrow("w1", "w2", "region", "w2 fetches one region per map task.")
-        .arrow("w2", "output", "file", "w2 sorts, reduces, and writes one file.")
-        .icon("input output", "disk").data("split", "region", "file").mark("w1", "The only copy")
+whereTheDataIs()
 
 // %% [markdown]
 // GFS keeps copies on several machines, so why not store the regions there too? Because the copies would have to cross the network, which
@@ -256,16 +193,18 @@ predict(question, "", "less than 1 %", "about 10 %", "about 44 %",
 
 // %%
 boolean backups = true;
-// opening is the run in our first picture, and slowdown is its straggler's factor, 5
+int slowdown = 5;                                  // of the straggler
+var opening = sort(sorters(false, slowdown));      // the run in our first picture
 var normal = sort(sorters(backups, slowdown));     // the same machines again
 compareSorts(backups ? "With backup tasks" : "Without backups", normal, opening)
 
 // %% jupyter={"source_hidden": true}
+// The tasks of this run
+System.out.println(taskCount(normal));
+
+// %% jupyter={"source_hidden": true}
 // The answer to the prediction, from this run
-long needed = 515 + 137, extra = normal.uses().stream().filter(use -> List.of("Read", "Sorted").contains(use.what())).count() - needed;
-System.out.println("Tasks needed: " + needed + ". Extra executions: " + extra + ".");
-reveal(question, extra < 0.01 * needed ? "less than 1 %" : extra < 0.25 * needed ? "about 10 %"
-        : extra < 0.7 * needed ? "about 44 %" : "100 %: each task is done twice")
+reveal(question, extraWork(normal))
 
 // %% [markdown]
 // Only the straggler's task was late enough to be repeated, and that one extra execution saves about a third of the time. You can find it
@@ -303,22 +242,6 @@ reveal(question, extra < 0.01 * needed ? "less than 1 %" : extra < 0.25 * needed
 // raffle, drawing again may give a different ticket. We run the job 18 times, each with a different crash, and check that every prize has
 // exactly one winner.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: a raffle of eight prizes in six parts, with each of three workers crashing at each of six times
-var prizes = List.of("ball", "bell", "book", "cup", "hat", "lamp", "pen", "watch");         // in alphabetical order
-List<Pair<?>> awards(Supplier<Job<String>> raffle, int crash) {
-    var splits = prizes.stream().map(prize -> new Split(prize, "1 to 20")).toList();
-    var run = cluster(1, () -> new Master(false)).with(1, () -> new UserProgram(prizes.size(), 6))
-            .with(3, () -> new Worker<>(raffle.get(), splits)).fifo().crash(2 + crash % 3, seconds(2 + 2 * (crash / 3)))
-            .run(seconds(300)).orThrow();
-    return UserProgram.in(run.nodes()).result().stream().flatMap(List::stream).toList();
-}
-String underCrashes(Supplier<Job<String>> raffle) {
-    long wrong = IntStream.range(0, 18).filter(crash -> !awards(raffle, crash).stream().map(Pair::value).sorted().toList().equals(prizes))
-            .count();
-    return wrong == 0 ? "All 18 runs give each prize exactly one winner" : wrong + " of 18 runs give some prize two winners, or none";
-}
-
 // %%
 class Raffle implements Job<String> {
     int draws;                                     // how often this worker has drawn
@@ -338,14 +261,7 @@ underCrashes(Raffle::new)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: two executions of one map task feed different reduce tasks
-sketch("Two reduce tasks read different executions of one map task", "first second", "reduce2 reduce5", "result")
-        .subtitle("the map task that draws the winner of the ball")
-        .role("first", "execution").role("second", "execution").icon("result", "disk")
-        .arrow("first", "reduce2", "ticket 4", "Ticket 4 is drawn and fetched. Then the map worker dies.")
-        .arrow("second", "reduce5", "ticket 12", "The task runs again, and draws a ticket in another part.")
-        .arrow("reduce2", "result", "winner: 4", "One file says that ticket 4 has won.")
-        .arrow("reduce5", "result", "winner: 12", "Another says that ticket 12 has won.")
-        .follow("4", "12").violation("result", "One ball, won twice")
+oneBallWonTwice()
 
 // %% [markdown]
 // The ticket is the key, so different tickets can go to different reduce tasks. Both did their job correctly, but `reduce2` read the first
@@ -427,13 +343,14 @@ grade("21-index", Index.class)
     var raffles = IntStream.range(0, 18).mapToObj(crash -> awards(Raffle::new, crash)).toList();
     assert underCrashes(Raffle::new).startsWith("15 of 18") && underCrashes(FairRaffle::new).startsWith("All 18") : raffles;
     assert raffles.stream().anyMatch(won -> won.containsAll(List.of(new Pair<>("ticket 4", "ball"), new Pair<>("ticket 12", "ball"))));
-    assert raffles.stream().anyMatch(won -> !won.stream().map(Pair::value).toList().containsAll(prizes)) : "a prize without a winner";
+    assert raffles.stream().anyMatch(won -> !won.stream().map(Pair::value).toList().containsAll(PRIZES)) : "a prize without a winner";
     assert new Raffle().map("ball", "").getFirst().key().equals("ticket 4") : "the first draw";
     assert new Raffle().partition("ticket 4", 6) == 2 && new Raffle().partition("ticket 12", 6) == 5 : "the sketch's reduce tasks";
     assert Sequential.run(new Count(), twoSplits, 2).getFirst().equals(List.of(new Pair<>("tea", 3))) : "tea meets at reduce0";
     assert shuffle(new Count(), twoSplits, 2).text().contains("8 pairs") : "without a combiner";
     assert shuffle(new CombinedCount(), twoSplits, 2).text().contains("5 pairs") : "with a combiner";
     assert Sequential.run(new CombinedCount(), twoSplits, 2).equals(Sequential.run(new Count(), twoSplits, 2)) : "the totals";
+    long extra = extraExecutions(normal);
     assert took(opening) / took(normal) > 1.35 && took(opening) / took(normal) < 1.65 && extra == 1 : took(opening) + ", " + extra;
 }
 
@@ -538,21 +455,7 @@ shuffle(new ByLength(), twoSplits, 2)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the architecture
-sketch("The master directs, but the data never passes through it", "input", "master w1 w2", "w3 w4", "output")
-        .subtitle("a word count with M = 2 and R = 2; the master's messages to and from w2 and w4 are left out")
-        .role("input output", "in GFS")
-        .role("w1", "map task 0").role("w2", "map task 1").role("w3", "reduce task 0").role("w4", "reduce task 1")
-        .holds("master", "tasks, locations").holds("w1 w2", "2 regions on disk")
-        .holds("w3", "is, question").holds("w4", "be, do, that, the, to")
-        .arrow("master", "w1", "map", "The master assigns a map task to an idle worker.")
-        .arrow("input", "w1", "split 0", "w1 reads its split, calls map, and stores the regions.")
-        .arrow("input", "w2", "split 1", "w2 does the same with the other split.")
-        .arrow("w1", "master", "done", "w1 tells the master where its regions are.")
-        .arrow("master", "w3", "reduce", "The master assigns a reduce task, with those locations.")
-        .arrow("w1", "w3", "region", "The shuffle: w3 fetches region 0 from w1 and w2.").arrow("w2", "w3", "region", "The same from w2.")
-        .arrow("w1", "w4", "region", "w4 fetches region 1 from w1 and w2.").arrow("w2", "w4", "region", "The same from w2.")
-        .arrow("w3", "output", "file 0", "w3 sorts by key, calls reduce for each key, and writes a file.")
-        .arrow("w4", "output", "file 1", "w4 writes the other file.")
+architecture()
 
 // %% [markdown]
 // **First, the messages and the file system,** which is a single reliable node here. `m` numbers the map tasks and `r` the reduce tasks.
@@ -737,55 +640,41 @@ class MiniWorker extends JobNode {
     }
 }
 
+// %% [markdown]
+// `mapReduce` puts these nodes together for a job. To judge a word count, we compare its files with those of a sequential run.
+
+// %%
+@SuppressWarnings("unchecked")                     // workers take values of any type
+Cluster<Node<?>> mapReduce(Supplier<Job<?>> job, List<Split> input, int reduces,
+        int workers) {
+    var names = new ArrayList<>(List.of("master", "gfs"));
+    for (int i = 1; i <= workers; i++) names.add("w" + i);
+    return cluster(1, () -> new MiniMaster(input.size(), reduces))
+            .with(1, SharedFiles::new)
+            .with(workers, () ->
+                    new MiniWorker((Job<Object>) job.get(), input, reduces))
+            .names(names.toArray(String[]::new))
+            .fifo().latency(constant(ms(5))).until(seconds(90));
+}
+
 // %%
 var texts = List.of(new Split("a", "that is the question"),
         new Split("b", "to do is to be"), new Split("c", "to be or not to be"),
         new Split("d", "do be do be do"));
 
-// %% jupyter={"source_hidden": true}
-// Helpers: a cluster for a job; its files; whether its output equals a sequential run's; which tasks were assigned twice; drawing
-Cluster<Node<?>> mapReduce(Supplier<Job<?>> job, List<Split> input, int reduces) { return mapReduce(job, input, reduces, 3); }
-@SuppressWarnings("unchecked")
-Cluster<Node<?>> mapReduce(Supplier<Job<?>> job, List<Split> input, int reduces, int workers) {
-    var names = Stream.concat(Stream.of("master", "gfs"), IntStream.rangeClosed(1, workers).mapToObj(i -> "w" + i));
-    return cluster(1, () -> new MiniMaster(input.size(), reduces)).with(1, SharedFiles::new)
-            .with(workers, () -> new MiniWorker((Job<Object>) job.get(), input, reduces))
-            .names(names.toArray(String[]::new)).fifo().latency(constant(ms(5))).until(seconds(90));
+// %%
+Map<String, List<Pair<Object>>> files(Run<?> run) {
+    return ((SharedFiles) run.node(1)).files;
 }
-var workerNodes = List.of(2, 3, 4);
-Map<String, List<Pair<Object>>> files(Run<?> run) { return ((SharedFiles) run.node(1)).files; }
-void printFiles(Run<?> run) { files(run).forEach((name, lines) -> System.out.println(name + "  " + lines)); }
+void printFiles(Run<?> run) {
+    files(run).forEach((name, lines) -> System.out.println(name + "  " + lines));
+}
 boolean countsAreRight(Run<?> run) {
     var master = (MiniMaster) run.node(0);
-    var expected = Sequential.run(new Count(), texts.subList(0, master.maps), master.reduces);
-    return IntStream.range(0, master.reduces).allMatch(r -> expected.get(r).equals(files(run).get("out-" + r)));
-}
-distsys.ClusterView wordsOnTheMove(Run<?> run) {
-    return run.view().row("files", "{files.keys}").row("ran map tasks", "{regions.keys}").row("to write", "unwritten")
-            .row("reduce tasks", "reducing").tiers("master", "MiniWorker", "gfs").routine("Ping", "Pong").data("Region", "Append")
-            .label("Region", "{pairs} | no words").label("Append", "{line}").label("MapTask", "map {m}").label("ReduceTask", "reduce {r}")
-            .note("Region", "Map task {m} to reduce task {r}: {pairs} | Map task {m} has nothing for reduce task {r}.")
-            .label("Fetch", "fetch").note("Fetch", "Reduce task {r} asks for its words.")
-            .note("Append", "A word and its total are written: {line}.").note("ReduceTask", "The master assigns reduce task {r}.")
-            .routine("Fetch r=0", "Region r=0", "Append out-0", "Fetch m=3").request("ReduceTask").until("Append out-1")
-            .subtitle("reduce task 0's data is left out; each pair is a word and a count")
-            .title("Counting words: all pairs for a word meet at one worker, which adds them up");
-}
-distsys.Touch<Node<?>> inWords(distsys.Touch<Node<?>> touch) {
-    return touch.hide("Ping", "Pong", "Tick", "Silent", "Append", "LineReady", "Fetch", "Renamed").label("MapTask", "run map {m}")
-            .label("MapDone", "map {m} is on my disk").label("ReduceTask", "run the reduce").label("Region", "pairs of map {m}")
-            .label("Rename", "commit the result").label("ReduceDone", "reduce done");
-}
-String repeated(Run<?> run) {
-    var workersOf = new TreeMap<String, Set<NodeId>>();
-    for (var e : run.events()) {
-        if (e.kind() != distsys.trace.Kind.SEND || !e.type().endsWith("Task")) continue;
-        var message = MessageText.of(e.payload());
-        String task = e.type().equals("MapTask") ? "map " + message.number("m") : "reduce " + message.number("r");
-        workersOf.computeIfAbsent(task, _ -> new TreeSet<>()).add(e.to());
-    }
-    workersOf.values().removeIf(workers -> workers.size() == 1);
-    return workersOf.isEmpty() ? "No task is re-executed" : "Re-executed: " + String.join(", ", workersOf.keySet());
+    var input = texts.subList(0, master.maps);
+    var right = Sequential.run(new Count(), input, master.reduces);
+    return IntStream.range(0, master.reduces)
+            .allMatch(r -> right.get(r).equals(files(run).get("out-" + r)));
 }
 
 // %% [markdown]
@@ -795,7 +684,7 @@ String repeated(Run<?> run) {
 // Here are all four texts on three workers. Press **Play**, and watch the temporary files in `gfs` get their final names.
 
 // %%
-Cluster<Node<?>> counting() { return mapReduce(Count::new, texts, 2); }    // R
+Cluster<Node<?>> counting() { return mapReduce(Count::new, texts, 2, 3); }    // R = 2
 var counted = counting().run();
 printFiles(counted);
 wordsOnTheMove(counted)
@@ -828,7 +717,7 @@ crashed.busy().naming("Mapped", "map").naming("LineReady", "reduce: one line")
 // %%
 List<Run<?>> everyCrash(Cluster<Node<?>> job) {
     var runs = new ArrayList<Run<?>>();
-    for (int worker : workerNodes)
+    for (int worker : List.of(2, 3, 4))            // w1 to w3
         for (int second = 1; second <= 11; second++)
             runs.add(job.crash(worker, seconds(second)).run());
     return runs;
@@ -897,10 +786,12 @@ var seven = sort(unlucky.keeping(250_000));        // events, so that crashes sh
 compareSorts("With " + victims + " workers killed", seven, normal)
 
 // %% jupyter={"source_hidden": true}
+// The delay that the dead workers cause
+System.out.println("The sort takes %.0f%% longer.".formatted(percentLonger(seven, normal)));
+
+// %% jupyter={"source_hidden": true}
 // The answer to the prediction about the dead workers
-double longer = 100 * took(seven) / took(normal) - 100;
-System.out.printf("The sort takes %.0f%% longer.%n", longer);
-reveal(killed, longer < 10 ? "less than 10 %" : longer < 30 ? "about 11 %" : longer < 80 ? "about 50 %" : "it has to start over")
+reveal(killed, howMuchLonger(percentLonger(seven, normal)))
 
 // %% [markdown]
 // Each cross is a killed worker, which loses its reduce task and the output of its map tasks. The short bars after the crosses are those
@@ -914,6 +805,7 @@ reveal(killed, longer < 10 ? "less than 10 %" : longer < 30 ? "about 11 %" : lon
     assert sorted.equals(Sequential.run(new Sort(), Sort.input(515), 137)) : "with backups";
     assert sorted.equals(UserProgram.in(opening.nodes()).result()) : "with a straggler";
     assert sorted.equals(UserProgram.in(seven.nodes()).result()) : "with crashes";
+    double longer = percentLonger(seven, normal);
     assert longer > 0 && longer < 10 : longer;
 }
 
@@ -1013,47 +905,18 @@ reveal(killed, longer < 10 ? "less than 10 %" : longer < 30 ? "about 11 %" : lon
 // rows are therefore not independent checks, and the times in the other rows depend on the fitted speed too. The paper's figure plots
 // the rate at which data moves through each phase; here is ours.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: recording the bytes of each phase every 20 s, and drawing their rates
-Cluster<Node<?>> metered(Cluster<Node<?>> sorters) {
-    return sorters.probe("input", seconds(20), nodes -> nodes.stream().mapToDouble(n -> n instanceof Worker<?> w ? w.read() : 0).sum())
-            .probe("shuffle", seconds(20), nodes -> nodes.stream().mapToDouble(n -> n instanceof Worker<?> w ? w.copied() : 0).sum())
-            .probe("output", seconds(20), nodes -> nodes.get(1) instanceof UserProgram user ? user.written() : 0);
-}
-Chart rates(String condition, Run<Node<?>> run) {
-    var chart = chart("%s, the sort takes %,.0f s".formatted(condition, took(run)))
-            .subtitle("60 machines, 33 GB; one point per 20 s, seed 1").x("time (s)").xFrom(0).y("total rate (MB/s)");
-    for (String phase : List.of("input", "shuffle", "output")) {
-        double[] bytes = run.series(phase).values(), rate = new double[bytes.length];
-        for (int i = 0; i < rate.length; i++) rate[i] = (bytes[i] - (i == 0 ? 0 : bytes[i - 1])) / 20e6;
-        chart = chart.line(phase, Arrays.stream(run.series(phase).times()).mapToDouble(t -> t / 1e9).toArray(), rate);
-    }
-    return chart;
-}
-
 // %%
 var measured = sort(metered(sorters(true, slowdown)));       // or: metered(unlucky)
 rates("With backup tasks", measured)
 
 // %% jupyter={"source_hidden": true}
 // Table: our three sorts beside the paper's
-/** The time in seconds by which this share of all bytes had passed through a phase. */
-int when(String phase, double share) {
-    return 20 * (1 + (int) Arrays.stream(measured.series(phase).values()).takeWhile(bytes -> bytes < share * 515 * 64e6).count());
-}
-String versusNormal(Run<Node<?>> run) { return "%,.0f s, %+.0f%%".formatted(took(run), 100 * took(run) / took(normal) - 100); }
-comparison("Sorting on the paper's 1,746 workers and on our 60")
-        .row("normal", "891 s", "%.0f s".formatted(took(normal)), "fitted")
-        .row("no backup tasks", "1,283 s, +44%", versusNormal(opening), "depends on the straggler's speed, which we chose")
-        .row("workers killed", "933 s, +5%", versusNormal(seven), "depends on when they are killed")
-        .row("all input is read", "before 200 s", "before %d s".formatted(when("input", 1)), "")
-        .row("the first reduce tasks end", "roughly 300 s", when("output", 1e-9) + " s", "")
-        .row("the shuffle ends", "about 600 s", when("shuffle", 0.99) + " s", "")
+besideThePaper(normal, opening, seven, measured)
 
 // %% tags=["check"]
 {
     assert took(measured) == took(normal) : "the probes change the run";
-    assert Math.abs(took(normal) / 891 - 1) < 0.03 && when("input", 1) <= 200 : took(normal) + ", " + when("input", 1);
-    assert Math.abs(when("output", 1e-9) - 300) <= 60 : when("output", 1e-9);
-    assert Math.abs(when("shuffle", 0.99) - 600) <= 60 : when("shuffle", 0.99);
+    assert Math.abs(took(normal) / 891 - 1) < 0.03 && passedAt(measured, "input", 1) <= 200 : took(normal) + ", " + passedAt(measured, "input", 1);
+    assert Math.abs(passedAt(measured, "output", 1e-9) - 300) <= 60 : passedAt(measured, "output", 1e-9);
+    assert Math.abs(passedAt(measured, "shuffle", 0.99) - 600) <= 60 : passedAt(measured, "shuffle", 0.99);
 }
