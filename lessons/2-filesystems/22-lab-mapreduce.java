@@ -15,60 +15,6 @@ import distsys.run.Fault;
 
 lesson("22-lab-mapreduce", "0.1")
 
-// %% jupyter={"source_hidden": true}
-// Helpers: job(master, faults…) runs the sort; crash, restart and slow make faults
-int w1 = 2, w2 = 3, w3 = 4;                                                 // the workers' node numbers
-Cluster<Node<?>> sorting(Supplier<Node<?>> master, int maps, int parts, int workers) {
-    var names = Stream.concat(Stream.of("master", "user"), IntStream.rangeClosed(1, workers).mapToObj(i -> "w" + i));
-    return cluster(1, master).with(1, () -> new UserProgram(maps, parts)).with(workers, () -> new Worker<>(new Sort(), Sort.input(maps)))
-            .names(names.toArray(String[]::new)).fifo().until(seconds(300));
-}
-Run<Node<?>> job(Supplier<Node<?>> master, Fault... faults) {               // slow disks make the map tasks wide enough to label
-    return sorting(master, 6, 3, 3).machine(Machine.PLAIN.withCores(1, 4).withDisks(1, ms(1), 16e6)).fault(faults).run();
-}
-Fault crash(int worker, int second) { return new Fault.Crash(seconds(second), null, worker); }
-Fault restart(int worker, int second) { return new Fault.Crash(seconds(second), seconds(second + 2), worker); }
-Fault slow(int worker, int second, double times) { return new Fault.Straggler(seconds(second), null, worker, times); }
-Duration end(Run<?> run) { return UserProgram.in(run.nodes()).finished(); }
-boolean isRight(Run<?> run, int maps) {
-    var result = UserProgram.in(run.nodes()).result();
-    return result.equals(Sequential.run(new Sort(), Sort.input(maps), result.size()));
-}
-String outcome(Run<?> run) {
-    if (end(run) == null) return "The job has not finished after 300 s";
-    return "The job finishes after " + end(run).toSeconds() + " s, with " + (isRight(run, 6) ? "the right result" : "a wrong result");
-}
-
-// %% jupyter={"source_hidden": true}
-// Drawing: a lane for each worker, with a bar for each execution of a task
-String taskOf(Event event) {
-    var task = event.message().has("task") ? event.message().part("task") : event.message();
-    return task.has("number") ? "map " + task.text("number") : "reduce " + task.text("part");
-}
-StateTimeline lanes(Run<?> run) {
-    Duration until = end(run) == null ? seconds(130) : end(run);
-    var lanes = run.timeline().between(ms(0), until).rows("w1", "w2", "w3");
-    var seen = new HashSet<String>();
-    for (Event given : run.trace().ofKind(Kind.DELIVER)) {
-        if (!given.type().endsWith("Task")) continue;
-        String task = taskOf(given);
-        var later = run.events().stream().filter(e -> e.seq() > given.seq() && given.node().equals(e.node())).toList();
-        var stop = later.stream().filter(e -> e.kind() == Kind.CRASH || e.type().matches("Done|Failed") && taskOf(e).equals(task))
-                .findFirst().orElse(run.events().getLast());
-        boolean isLost = (task.startsWith("map") ? later : List.of(stop)).stream()          // a crash also takes finished map output
-                .anyMatch(e -> e.kind() == Kind.CRASH && e.time() < until.toNanos());
-        String fate = stop.type().equals("Failed") ? "failed " : isLost ? "lost " : seen.contains(task) ? "redo " : "";
-        seen.add(task);
-        lanes = lanes.bar(given.node().name(), Duration.ofNanos(given.time()), Duration.ofNanos(stop.time()), fate + task);
-    }
-    return lanes.tone("work", "map", "reduce").tone("fault", "lost", "failed").tone("good", "redo").title(outcome(run))
-            .subtitle("a sort with six map tasks and three reduce tasks");
-}
-StateTimeline picture(Run<?> run) {
-    return end(run) == null ? lanes(run).violation(e -> e.type().equals("Failed"), "Its input is out of reach")
-            : lanes(run).mark(e -> e.type().equals("ReduceTask"), "The barrier opens");
-}
-
 // %% tags=["recorded"]
 // Recorded: the finished master, when w1 crashes at 22 s
 var survived = job(MyMaster::new, crash(w1, 22));
@@ -326,9 +272,7 @@ predict(question, "", "Failed", "Started", "Done", "none")
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from a run in which w1 crashes at 22 s
-var afterwards = job(SimpleMaster::new, crash(w1, 22)).events().stream()
-        .filter(e -> e.kind() == Kind.DELIVER && e.from().index() == w1 && e.time() > ms(22_100).toNanos()).toList();
-reveal(question, afterwards.isEmpty() ? "none" : afterwards.getFirst().type())
+reveal(question, wordOfTheCrash(SimpleMaster::new))
 
 // %% [markdown]
 // A worker cannot report its own crash, so all that the master gets is silence.
@@ -389,24 +333,6 @@ grade("22-master", MyMaster.class)
 // Running a task again can do harm if the first execution has left something behind. A large file is not written in one step, and
 // our workers append their result in two halves. Suppose that w1 almost grinds to a halt between the two, so that the retry goes to w2.
 // Both are now writing `out-0`, and the last lane shows what a reader of that file would see.
-
-// %% jupyter={"source_hidden": true}
-// Drawing: the workers' lanes, and one for the file out-0
-StateTimeline withOutputFile(Run<?> run) {
-    Duration since = ms(0), until = end(run) == null ? seconds(160) : end(run).plusSeconds(30);
-    var lanes = lanes(run).between(ms(0), until).rows("w1", "w2", "w3", "out-0");
-    var right = Sequential.run(new Sort(), Sort.input(6), 3).getFirst();
-    String state = "no file";
-    for (var version : UserProgram.in(run.nodes()).versions()) {
-        if (!version.file().equals("out-0") || version.at().compareTo(until) > 0 || state.equals("duplicates")) continue;
-        lanes = lanes.bar("out-0", since, version.at(), state);
-        since = version.at();
-        state = version.lines().equals(right) ? "complete" : version.lines().size() <= right.size() / 2 ? "half a file" : "duplicates";
-        if (state.equals("duplicates")) lanes = lanes.violation(e -> e.time() == version.at().toNanos(), "The retry repeats records");
-    }
-    return lanes.bar("out-0", since, until, state)
-            .tone("down", "no file").tone("wait", "half").tone("harm", "duplicates").tone("good", "complete");
-}
 
 // %%
 var doubled = job(Retrying::new, slow(w1, 22, 100));     // from 22 s, 100 times slower
@@ -519,7 +445,7 @@ grade("22-master", MyMaster.class)
 
 // %% tags=["check"]
 {
-    assert isRight(dealt, 6) && afterwards.isEmpty() : outcome(dealt);
+    assert isRight(dealt, 6) && wordOfTheCrash(SimpleMaster::new).equals("none") : outcome(dealt);
     assert lanes(stuck).text().contains("lost map 0") && lanes(stuck).text().contains("lost map 3") : lanes(stuck).text();
     assert end(stuck) == null && stuck.sent("Failed") > 1 : outcome(stuck);
     var records = UserProgram.in(doubled.nodes()).result().getFirst();
@@ -625,18 +551,7 @@ grade("22-master", MyMaster.class)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the architecture
-sketch("The master assigns tasks and names the result; it never sees the data", "user", "master", "w1 w2")
-        .icon("user", "person")
-        .subtitle("a sketch of one map task and one reduce task of a job")
-        .role("user", "and shared files").role("master", "you write this").role("w1", "runs a map task").role("w2", "runs a reduce task")
-        .arrow("user", "master", "Submit", "The user submits a job with M map tasks and R parts.")
-        .arrow("master", "w1", "MapTask", "The master assigns a map task. The worker stores the regions on its own disk.")
-        .arrow("w1", "master", "Done", "The master records which worker has this task’s output.")
-        .arrow("master", "w2", "ReduceTask", "When all map tasks are done, it assigns a reduce task, with their locations and a file name.")
-        .arrow("w1", "w2", "data: region", "The worker fetches its region of each map task, sorts and reduces.")
-        .arrow("w2", "user", "data: result", "It appends the result to that temporary file, in two halves.")
-        .arrow("w2", "master", "Done", "It reports that the file is complete.")
-        .arrow("master", "user", "Rename", "The master gives the file its final name. After the last part, it sends Finished.")
+messagesOfAJob()
 
 // %% [markdown]
 // Press **Play** for a small job without faults, and watch `mapped` fill up before the reduce task starts. The small dots are heartbeats.
@@ -741,7 +656,10 @@ counted.comparedWith(Sequential.run(new Count(), texts, 2))
 // %%
 int mapTasks = 9, reduceTasks = 3;
 var expected = Sequential.run(new Sort(), Sort.input(mapTasks), reduceTasks);
-var crashes = sorting(Master::new, mapTasks, reduceTasks, 3)
+var crashes = cluster(1, Master::new)
+        .with(1, () -> new UserProgram(mapTasks, reduceTasks))
+        .with(3, () -> new Worker<>(new Sort(), Sort.input(mapTasks)))
+        .fifo().until(seconds(300))
         .faults(seed -> List.of(new Fault.Crash(ms(200 * seed), null, w1)))
         .seeds(1, 150);
 crashes.count("right results",
