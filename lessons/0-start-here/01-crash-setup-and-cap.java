@@ -64,32 +64,6 @@ lesson("01-crash-setup-and-cap", "0.1")
 // That evening a digger cuts the cable between the cities. This causes a **partition**: until it *heals*, no message passes between Ann and
 // `r0` on one side, and Bob, `r1` and `r2` on the other.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: an evening with a partition from 50 ms on, its messages in a buyer's words, and its diagram
-Run<Node<?>> boxOffice(Duration annComes, Duration bobComes, Duration partitionLasts) {
-    return cluster(3, () -> new Replica(3, (op, reachable) -> true))
-            .with(1, () -> new Buyer(0, annComes)).with(1, () -> new Buyer(2, bobComes)).names("r0", "r1", "r2", "Ann", "Bob")
-            .partition(ms(50), ms(50).plus(partitionLasts), 0, 3).seed(1).run();
-}
-String sales(Run<?> run) { return "The seat is " + List.of("not sold", "sold once", "sold twice").get((int) run.sent("Written")); }
-String inWords(MessageText message) {
-    if (message.type().equals("Value")) return message.text("value").isEmpty() ? "free" : "taken";
-    return Map.of("Read", "free?", "Write", "book", "Written", "booked", "Refused", "refused", "Ask", "your copy?", "Have", "my copy")
-            .getOrDefault(message.type(), "");
-}
-List<Event> arrivals(Run<?> run, String type) {
-    return run.trace().ofKind(Kind.DELIVER).stream().filter(e -> e.type().equals(type)).toList();
-}
-SpaceTime drawSale(Run<?> run) {
-    var picture = run.spaceTime().title(sales(run)).subtitle("between replicas, only the first exchange on each side is shown")
-            .without(e -> e.isMessage() ? e.type().startsWith("Store") : e.kind().atNode())
-            .without(e -> Set.of("Ask", "Have").contains(e.type()) && e.message().number("request") > 1).withoutFields();
-    var sold = arrivals(run, "Written");
-    if (sold.size() > 0) picture = picture.mark(sold.get(0).seq(), "sold to " + sold.get(0).node().name());
-    if (sold.size() > 1) picture = picture.violation(sold.get(1).seq(), "sold again, to " + sold.get(1).node().name());
-    return picture.saying(text -> inWords(MessageText.of(text)));
-}
-
 // %%
 var evening = boxOffice(ms(100),        // Ann comes
                         ms(340),        // Bob comes
@@ -142,14 +116,7 @@ predict(question, "", "ask a majority", "ask one fixed replica", "ask all",
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the path of one write, with the messages named as in section 3
-var oneWrite = cluster(3, () -> new Replica(3, (op, reachable) -> true)).names("r0", "r1", "r2").latency(constant(ms(5)))
-        .client("Ann", c -> c.call(c.node(0), new Write("Ann"), seconds(1))).run();
-var messageNames = Map.of("Ask", "Query", "Have", "QueryReply", "Stored", "StoreAck");
-oneWrite.spaceTime().title("A write takes two phases: query, then store").subtitle("r0 is the coordinator")
-        .rows("Ann", "r0", "r1", "r2").without(e -> !e.isMessage()).withoutFields()
-        .mark(arrivals(oneWrite, "Have").getLast().seq(), "the newest version is 0")
-        .mark(arrivals(oneWrite, "Stored").getLast().seq(), "all have “Ann”, version 1")
-        .saying(text -> messageNames.getOrDefault(MessageText.of(text).type(), MessageText.of(text).type()))
+twoPhases()
 
 // %% [markdown]
 // ### The one decision: who is enough?
@@ -271,31 +238,15 @@ class Server extends ServerBase {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: a policy; a theatre with Ann at the first replica and Bob at the last; a picture of the replicas' copies
-Policy atLeast(int replicas) { return (op, reachable) -> reachable.size() >= replicas; }
-Cluster<Node<?>> theatre(int replicas, Policy policy, Duration annComes, Duration bobComes) {
-    var names = Stream.concat(IntStream.range(0, replicas).mapToObj(i -> "r" + i), Stream.of("Ann", "Bob")).toArray(String[]::new);
-    return cluster(replicas, () -> new Server(policy))
-            .with(1, () -> new Buyer(0, annComes)).with(1, () -> new Buyer(replicas - 1, bobComes)).names(names);
-}
-StateTimeline drawCopies(Run<?> run) {
-    var end = Duration.ofNanos(run.trace().ofKind(Kind.DELIVER).stream().mapToLong(e -> e.time()).max().orElse(0)).plus(ms(10));
-    var rows = run.trace().nodes().stream().map(NodeId::name).sorted(Comparator.comparing(name -> name.equals("Bob") ? "z" : name));
-    var picture = run.timeline().title(sales(run)).subtitle("each bar is a replica's copy; messages between replicas are not shown")
-            .states("sold to {copy.value} (version {copy.version.number}) | free (version {copy.version.number})")
-            .messages(e -> inWords(e.message())).follow("Ann", "Bob").between(ms(0), end).rows(rows.toArray(String[]::new));
-    for (Event refusal : arrivals(run, "Refused")) picture = picture.mark(refusal::equals, refusal.node().name() + " is refused");
-    return picture;
-}
-
 // %% [markdown]
 // Let's try it on a good evening, with the cable intact. Watch Ann's booking spread from `r0` to the other copies before she is told
 // "booked". When Bob asks, he learns that the seat is taken.
 
 // %%
-var calm = theatre(3, atLeast(2),       // three replicas; two are a majority
-                   ms(10), ms(130))     // Ann comes, Bob comes
+Policy atLeast(int n) { return (op, reachable) -> reachable.size() >= n; }
+
+var calm = theatre(3, () -> new Server(atLeast(2)),     // two of three are a majority
+                   ms(10), ms(130))                     // Ann comes, Bob comes
         .latency(constant(ms(5))).run();
 drawCopies(calm)
 
@@ -308,27 +259,8 @@ drawCopies(calm)
 //
 // Here is that evening without the line marked `RULE 3`, and then with it.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: the evening just described, what its two readers are told, and its picture
-Run<Node<?>> awkwardEvening() {
-    return cluster(3, () -> new Server(atLeast(2))).names("r0", "r1", "r2").latency(constant(ms(5)))
-            .client("Ann", c -> c.call(c.node(0), new Write("Ann"), seconds(1)))
-            .client("Bob", c -> { c.pause(ms(100)); c.call(c.node(0), new Read(), seconds(1)); })
-            .client("Eve", c -> { c.pause(ms(180)); c.call(c.node(2), new Read(), seconds(1)); })
-            .partition(ms(17), ms(80), 0, 3, 4).partition(ms(160), ms(400), 0, 3, 4).run();
-}
-List<String> readersHear(Run<?> run) { return arrivals(run, "Value").stream().map(e -> inWords(e.message())).toList(); }
-boolean readersAgree(Run<?> run) { return Set.copyOf(readersHear(run)).size() == 1; }
-StateTimeline drawReaders(Run<?> run) {
-    var picture = drawCopies(run).rows("Bob", "Ann", "r0", "r1", "r2", "Eve")
-            .title("The readers hear “" + String.join("”, and then “", readersHear(run)) + "”");
-    Predicate<Event> eveHears = e -> e.kind() == Kind.DELIVER && e.type().equals("Value") && e.node().name().equals("Eve");
-    if (readersHear(run).size() < 2) return picture;
-    return readersAgree(run) ? picture.mark(eveHears, "Eve agrees with Bob") : picture.violation(eveHears, "Eve contradicts Bob");
-}
-
 // %%
-var writeBack = ruleSwitch(3, () -> awkwardEvening())
+var writeBack = ruleSwitch(3, () -> awkwardEvening(() -> new Server(atLeast(2))))
     .check("Bob and Eve agree", run -> readersAgree(run))
     .show(run -> drawReaders(run));
 writeBack
@@ -352,12 +284,12 @@ writeBack
 
 // %% tags=["check"]
 {
-    assert sales(evening).endsWith("twice") && sales(calm).endsWith("once") && oneWrite.sent("Written") == 1 : sales(evening);
+    assert sales(evening).endsWith("twice") && sales(calm).endsWith("once") && oneWrite().sent("Written") == 1 : sales(evening);
     var history = check(Visits.of(evening.nodes()).history(), linearizable(register()));
     assert !history.passes() && Visits.of(evening.nodes()).stale().size() == 1 : history;
     assert split(policies.get("majority"), ms(100), ms(400)).sent("Value") == 1 : "only Bob's read is served";
     assert split(policies.get("read always"), ms(100), ms(400)).sent("Value") == 2 : "Ann's read is served too";
-    var awkward = awkwardEvening();
+    var awkward = awkwardEvening(() -> new Server(atLeast(2)));
     assert arrivals(awkward, "Refused").size() == 1 && arrivals(awkward, "Refused").getFirst().node().name().equals("Ann") : awkward.text();
     assert arrivals(awkward, "Value").stream().map(e -> e.message().text("value")).toList().equals(List.of("Ann", "Ann")) : awkward.text();
     assert writeBack.text().matches("(?s).*“taken”, and then “free”.*“taken”, and then “taken”.*") : writeBack.text();
@@ -366,13 +298,19 @@ writeBack
 }
 
 // %% tags=["check"] without="RULE 1"
-assert Visits.of(theatre(3, atLeast(2), ms(10), ms(500)).partition(ms(0), ms(400), 2).run().nodes()).stale().size() == 1 : "Bob is stale";
+{
+    var run = theatre(3, () -> new Server(atLeast(2)), ms(10), ms(500)).partition(ms(0), ms(400), 2).run();
+    assert Visits.of(run.nodes()).stale().size() == 1 : "Bob is stale";
+}
 
 // %% tags=["check"] without="RULE 2"
 assert split(atLeast(3), ms(100), ms(400)).sent("Written") == 2 : "sold twice";
 
 // %% tags=["check"] without="RULE 3"
-assert readersHear(awkwardEvening()).equals(List.of("taken", "free")) : readersHear(awkwardEvening());
+{
+    var heard = readersHear(awkwardEvening(() -> new Server(atLeast(2))));
+    assert heard.equals(List.of("taken", "free")) : heard;
+}
 
 // %% [markdown]
 // ## 4 · Three policies, one partition
@@ -381,18 +319,17 @@ assert readersHear(awkwardEvening()).equals(List.of("taken", "free")) : readersH
 // to try, each one line of code: the one from section 1, the majority policy, and a compromise that serves every read but needs a majority
 // for a write.
 
-// %% jupyter={"source_hidden": true}
-// Helper: the first two seconds of an evening with five replicas, on which r0, r1 and Ann are cut off throughout
-Run<Node<?>> split(Policy policy, Duration annComes, Duration bobComes) {
-    return theatre(5, policy, annComes, bobComes).partition(ms(0), seconds(60), 0, 1, 5).run(seconds(2));
-}
-
 // %%
 var policies = new LinkedHashMap<String, Policy>();
 policies.put("answer always", (op, reachable) -> true);
 policies.put("majority", (op, reachable) -> reachable.size() >= 3);
 policies.put("read always", (op, reachable) -> op == Op.READ || reachable.size() >= 3);
 
+Run<Node<?>> split(Policy policy, Duration annComes, Duration bobComes) {
+    return theatre(5, () -> new Server(policy), annComes, bobComes)
+            .partition(ms(0), seconds(60), 0, 1, 5)     // cuts off r0, r1 and Ann
+            .run(seconds(2));
+}
 drawCopies(split(policies.get("majority"), ms(100), ms(400)))   // Ann comes, Bob comes
 
 // %% [markdown]
@@ -424,18 +361,6 @@ drawCopies(split(policies.get("majority"), ms(100), ms(400)))   // Ann comes, Bo
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the first evening of the proof
-Run<Node<?>> proofEvening(boolean bobBooks) {
-    return cluster(2, () -> new Replica(2, atLeast(1))).names("r0", "r1").latency(constant(ms(20)))
-            .client("Ann", c -> { c.pause(ms(200)); c.call(c.node(0), new Read(), seconds(1)); })
-            .client("Bob", c -> { c.pause(ms(20)); if (bobBooks) c.call(c.node(1), new Write("Bob"), seconds(1)); })
-            .partition(ms(0), ms(400), 0, 2).run();
-}
-SpaceTime drawEvening(Run<?> run) {
-    var picture = drawSale(run).subtitle("two replicas; store phases are not shown").rows("Ann", "r0", "r1", "Bob").between(ms(0), ms(400));
-    long answer = arrivals(run, "Value").getFirst().seq();
-    return run.sent("Written") > 0 ? picture.title("First evening: Bob books the seat").violation(answer, "wrong: Bob has the seat")
-            : picture.title("Second evening: Bob stays at home").mark(answer, "right: the seat is free");
-}
 drawEvening(proofEvening(true))
 
 // %% jupyter={"source_hidden": true}
@@ -466,8 +391,7 @@ drawEvening(proofEvening(false))
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction
-var ruleThatWorks = "there is none";
-reveal(question, ruleThatWorks)
+reveal(question, RULE_THAT_WORKS)
 
 // %% [markdown]
 // Each of the proposed rules turns someone away. *Ask a majority* refuses the smaller side, *ask one fixed replica* refuses the side
@@ -496,7 +420,7 @@ reveal(question, ruleThatWorks)
     var proposals = Map.<String, Policy>of("ask a majority", atLeast(3), "ask all", atLeast(5),
             "ask one fixed replica", (op, reachable) -> reachable.stream().anyMatch(replica -> replica.index() == 0));
     var servesAll = proposals.keySet().stream().filter(name -> split(proposals.get(name), ms(100), ms(400)).sent("Refused") == 0);
-    assert servesAll.findAny().orElse("there is none").equals(ruleThatWorks) : "each proposal refuses someone";
+    assert servesAll.findAny().orElse("there is none").equals(RULE_THAT_WORKS) : "each proposal refuses someone";
     assert split(proposals.get("ask all"), ms(100), ms(400)).sent("Refused") == 2 : "both are refused";
     Function<Policy, String> refused = p -> arrivals(split(p, ms(100), ms(400)), "Refused").getFirst().node().name();
     assert refused.apply(atLeast(3)).equals("Ann") && refused.apply(proposals.get("ask one fixed replica")).equals("Bob") : "who";
@@ -509,49 +433,9 @@ reveal(question, ruleThatWorks)
 // requests a second for thirty seconds, and two requests in three are reads. For the middle ten seconds, two replicas are cut off with
 // their clients.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: shop(…), replicas with one client each; loadTest(…), all requests of ten runs per policy (the library calls them visits)
-Cluster<Node<?>> shop(int replicas, Supplier<Server> server, int cutOff, int from, int until) {
-    int[] side = IntStream.range(0, 2 * replicas).filter(i -> i % replicas < cutOff).toArray();
-    var healthy = cluster(replicas, server).with(replicas, () -> new Shopper(replicas, 60)).withoutFields();
-    return cutOff < 1 || cutOff >= replicas ? healthy : healthy.partition(seconds(from), seconds(until), side);
-}
-record Measured(int cutOff, int from, int until, Map<String, List<Visits>> runs) {
-    /** The percentage of these requests that were served during the partition. */
-    double served(String policy, Predicate<Visitor.Visit> which) {
-        return runs.get(policy).stream().flatMap(run -> run.between(seconds(from), seconds(until)).only(which).all().stream())
-                .mapToDouble(request -> request.served() ? 100 : 0).average().orElse(Double.NaN);
-    }
-    double stale(String policy) { return runs.get(policy).stream().mapToInt(run -> run.stale().size()).average().orElseThrow(); }
-}
-Measured loadTest(int cutOff, int from, int length) {
-    var runs = new LinkedHashMap<String, List<Visits>>();
-    policies.forEach((name, policy) -> runs.put(name,
-            shop(5, () -> new Server(policy), cutOff, from, from + length).seeds(1, 10).map(run -> Visits.of(run.nodes()))));
-    return new Measured(cutOff, from, from + length, runs);
-}
-
-// %% jupyter={"source_hidden": true}
-// Helper: scoreboard(measured), a table with a row per policy
-Matrix scoreboard(Measured m) {
-    var columns = new LinkedHashMap<String, Predicate<Visitor.Visit>>();
-    columns.put("cut-off side: reads", request -> request.desk() < m.cutOff() && request.op() == Op.READ);
-    columns.put("cut-off side: writes", request -> request.desk() < m.cutOff() && request.op() == Op.WRITE);
-    columns.put("other side", request -> request.desk() >= m.cutOff());
-    var table = Matrix.of("Who is served during the partition, and how many reads are stale?", "policy")
-            .subtitle("%d of 5 replicas cut off from %d s to %d s; 10 runs per policy".formatted(m.cutOff(), m.from(), m.until()));
-    for (String policy : m.runs().keySet()) {
-        columns.forEach((column, which) -> {
-            double share = m.served(policy, which);
-            table.cell(policy, column, share == 100, Double.isNaN(share) ? "no requests" : Math.round(share) + "% served");
-        });
-        table.cell(policy, "stale reads", m.stale(policy) == 0, m.stale(policy) + " per run");
-    }
-    return table;
-}
-
 // %%
-var measured = loadTest(2,          // replicas that are cut off
+var measured = loadTest(policies, Server::new,
+                        2,          // replicas that are cut off
                         10, 10);    // from which second, and for how many
 scoreboard(measured)
 
@@ -566,15 +450,7 @@ scoreboard(measured)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: stale reads over time, in the runs above
-var staleChart = chart("When are reads stale?").subtitle("five clients, 10 requests a second in all; mean of 10 runs")
-        .x("time (s)").y("stale reads per second").yFrom(0).xFrom(0).xTo(30)
-        .mark(measured.from(), "partition").mark(measured.until(), "healed");
-measured.runs().forEach((policy, runs) -> {
-    double[] perSecond = new double[30];
-    for (Visits run : runs) for (var read : run.stale()) perSecond[(int) read.at().toSeconds()] += 1.0 / runs.size();
-    staleChart.steps(policy, IntStream.rangeClosed(0, 30).asDoubleStream().toArray(), perSecond);
-});
-staleChart
+whenReadsAreStale(measured)
 
 // %% [markdown]
 // Before the partition, no policy gives a stale read. During it, *answer always* lets the two sides hold different values. After it heals,
@@ -631,16 +507,12 @@ predict(fourQuestion, "", "both sides", "the side that was faster", "neither sid
 // ### Two against two
 
 // %% jupyter={"source_hidden": true}
-// Helper: twoAndTwo(policy), the requests made while four replicas are split in half; and the answer to the prediction
-Visits twoAndTwo(Policy policy) {
-    return Visits.of(shop(4, () -> new Server(policy), 2, 10, 20).run().nodes()).between(seconds(10), seconds(20));
-}
-long sidesServed = twoAndTwo(atLeast(3)).all().stream().filter(v -> v.served()).map(v -> v.desk() / 2).distinct().count();
-reveal(fourQuestion, List.of("neither side", "the side that was faster", "both sides").get((int) sidesServed))
+// The answer to the prediction, from a run in which three of the four replicas are needed
+reveal(fourQuestion, sidesServed(twoAndTwo(() -> new Server(atLeast(3)))))
 
 // %%
 for (int needed : List.of(3, 2)) {
-    var requests = twoAndTwo(atLeast(needed));
+    var requests = twoAndTwo(() -> new Server(atLeast(needed)));
     System.out.printf("%d of 4 needed: %.0f%% served, %d stale reads%n",
             needed, requests.servedPercent(), requests.stale().size());
 }
@@ -668,13 +540,7 @@ for (int needed : List.of(3, 2)) {
 
 // %% jupyter={"source_hidden": true}
 // Drawing: Bob's read, in which messages can be lost with a click
-var bobsRead = Visits.of(calm.nodes()).all().getLast().at();
-calm.touch().between(bobsRead, bobsRead.plus(ms(70)))
-        .hide("Timeout", "GiveUp", "Come", "LogLine")
-        .label("Query", "Query").label("StoreAck", "StoreAck").label("Value", "Value: {value} | Value: free")
-        .title("How many messages must be lost before Bob is refused?")
-        .check("no buyer is refused", run -> run.sent("Refused") == 0)
-        .check("the seat is sold at most once", run -> !sales(run).endsWith("twice"))
+bobsRead(calm)
 
 // %% [markdown]
 // <details><summary>Answer</summary>
@@ -704,7 +570,9 @@ calm.touch().between(bobsRead, bobsRead.plus(ms(70)))
 
 // %% tags=["check"]
 {
-    assert sidesServed == 0 && twoAndTwo(atLeast(2)).servedPercent() == 100 && !twoAndTwo(atLeast(2)).stale().isEmpty() : sidesServed;
+    String sides = sidesServed(twoAndTwo(() -> new Server(atLeast(3))));
+    Visits byHalves = twoAndTwo(() -> new Server(atLeast(2)));
+    assert sides.equals("neither side") && byHalves.servedPercent() == 100 && !byHalves.stale().isEmpty() : sides;
     assert IntStream.rangeClosed(1, 7).map(n -> n - (n / 2 + 1)).boxed().toList().equals(List.of(0, 0, 1, 1, 2, 2, 3)) : "the table";
     var sends = calm.trace().ofKind(Kind.SEND);
     assert sends.stream().allMatch(e -> calm.losing(e.seq()).sent("Refused") == 0) : "one lost message";
@@ -770,17 +638,10 @@ grade("01-policy", MyPolicy.class)
 //
 // Under the majority policy, how long does a client wait for a successful request? These are the runs of section 6.
 
-// %% jupyter={"source_hidden": true}
-// Helper: waited(from, until), the median duration in ms of the requests that the majority policy served between these seconds
-String waited(int from, int until) {
-    long[] took = measured.runs().get("majority").stream().flatMap(run -> run.between(seconds(from), seconds(until)).all().stream())
-            .filter(request -> request.served()).mapToLong(request -> request.until().minus(request.at()).toMillis()).sorted().toArray();
-    return took.length == 0 ? "none served" : took[took.length / 2] + " ms";
-}
-
 // %%
-"median before the partition: " + waited(0, measured.from())
-        + "; during it: " + waited(measured.from(), measured.until())
+"median before the partition: " + measured.waited("majority", 0, measured.from())
+        + "; during it: "
+        + measured.waited("majority", measured.from(), measured.until())
 
 // %% [markdown]
 // On a good day a request takes three round trips: the client's own, and one for each phase. During the partition, our coordinator waits
@@ -797,7 +658,8 @@ String waited(int from, int until) {
 
 // %%
 long soldTwice(int gap) {
-    return theatre(5, policies.get("majority"), ms(100), ms(100).plus(ms(gap)))
+    Policy majority = policies.get("majority");
+    return theatre(5, () -> new Server(majority), ms(100), ms(100).plus(ms(gap)))
             .seeds(1, 100).map(run -> sales(run))
             .stream().filter(result -> result.endsWith("twice")).count();
 }
@@ -812,10 +674,11 @@ for (int gap : List.of(0, 50, 100))
 
 // %% tags=["check"]
 {
-    int before = Integer.parseInt(waited(0, 10).split(" ")[0]), during = Integer.parseInt(waited(10, 20).split(" ")[0]);
+    int before = Integer.parseInt(measured.waited("majority", 0, 10).split(" ")[0]);
+    int during = Integer.parseInt(measured.waited("majority", 10, 20).split(" ")[0]);
     assert during > 100 && during > 2 * before : before + " " + during;
     assert soldTwice(0) == 100 && soldTwice(50) > 0 && soldTwice(100) == 0 : soldTwice(0) + " " + soldTwice(100);
-    assert Visits.of(theatre(5, atLeast(3), ms(100), ms(100)).run().nodes()).stale().isEmpty() : "no read is stale";
+    assert Visits.of(theatre(5, () -> new Server(atLeast(3)), ms(100), ms(100)).run().nodes()).stale().isEmpty() : "no read is stale";
 }
 
 // %% [markdown]
@@ -840,14 +703,12 @@ for (int gap : List.of(0, 50, 100))
 // We can watch step 3 of the proof in section 5 on five replicas. The next cell compares every message and timer that `r0`, `r1` and Ann
 // get on the two evenings.
 
-// %% jupyter={"source_hidden": true}
-// Helper: annsSide(policy, bobComes), everything that r0, r1 and Ann observe, with its time; Ann comes at 600 ms
-List<String> annsSide(Policy policy, Duration bobComes) {
-    var trace = split(policy, ms(600), bobComes).trace();
-    return Stream.of(0, 1, 5).flatMap(i -> View.of(trace, trace.nodes().get(i)).stream()).toList();
-}
-
 // %%
+List<String> annsSide(Policy policy, Duration bobComes) {
+    var trace = split(policy, ms(600), bobComes).trace();      // Ann comes at 600 ms
+    return Stream.of(0, 1, 5)                                  // r0, r1 and Ann
+            .flatMap(i -> View.of(trace, trace.nodes().get(i)).stream()).toList();
+}
 policies.forEach((name, policy) -> {
     var bobBooks = annsSide(policy, ms(100));
     var bobStaysHome = annsSide(policy, seconds(50));      // after the run has ended
