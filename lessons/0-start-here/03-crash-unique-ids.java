@@ -34,39 +34,6 @@ lesson("03-crash-unique-ids", "0.1")
 // A till is an `Issuer`, a node that answers each request with the result of its `nextId()`. Ann, Bob and Cem stand at one till each, and
 // place orders at random moments.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: a shop with one client per till, and the ids that its clients got
-Cluster<Node<?>> shop(int nodes, Supplier<? extends Node<?>> generator, Duration gap, int requests) {
-    return cluster(nodes, generator).with(nodes, () -> new Asker(nodes, gap, requests));
-}
-Cluster<Node<?>> threeTills(Supplier<? extends Node<?>> generator, Duration gap, int requests) {
-    return shop(3, generator, gap, requests).names("n0", "n1", "n2", "Ann", "Bob", "Cem");
-}
-Harvest idsOf(Run<Node<?>> run) { return Harvest.of(run.nodes()); }
-String tally(Run<Node<?>> run) {
-    Harvest ids = idsOf(run);
-    String example = ids.duplicates() == 0 ? "" : ", such as " + ids.collisions().getFirst().replace("machine ", "n");
-    return "%,d ids in all, with %,d duplicates%s".formatted(ids.given(), ids.duplicates(), example);
-}
-
-// %% jupyter={"source_hidden": true}
-// Drawing: requests and ids, with a callout at the first id that is repeated
-String inBrief(MessageText message) {
-    if (message.has("id")) return message.text("id").replace("\"", "");
-    return message.has("number") ? message.text("number") : "id?";
-}
-SpaceTime drawIds(Run<?> run) {
-    var picture = run.spaceTime().withoutFields().saying(text -> inBrief(MessageText.of(text)))
-            .without(e -> Set.of("Now", "Wake").contains(e.type()) || e.from() != null && e.from().equals(e.to()));
-    var seen = new HashSet<String>();
-    for (Event e : run.trace().ofKind(Kind.SEND)) {
-        if (!e.type().equals("GenerateOk")) continue;
-        String id = inBrief(e.message());
-        if (!seen.add(id)) return picture.follow(id).violation(e.seq(), id + " is given out again");
-    }
-    return run.lost() == 0 ? picture : picture.violation(e -> e.kind() == Kind.DROP, "this order gets no id");
-}
-
 // %%
 class ByClock extends Issuer {
     @Override protected Object nextId() { return now().toMillis(); }
@@ -111,19 +78,6 @@ predict(messages, "", "none", "one, to the server that counts",
 //
 // Here Ann and Bob each order twice, and in between, the cable between their tills is cut.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: Ann at n0 and Bob at n1 order twice, 40 ms apart, and n1 and Bob are cut off for a while
-void orderTwice(Client client, int till) {
-    for (int order = 1; order <= 2; order++) {
-        client.tell(client.node(till), new Issuer.Generate(order));
-        client.pause(ms(40));
-    }
-}
-Run<Node<?>> cutCable(Supplier<? extends Node<?>> till, Duration at, Duration lasts) {
-    return cluster(2, till).latency(constant(ms(6))).client("Ann", ann -> orderTwice(ann, 0)).client("Bob", bob -> orderTwice(bob, 1))
-            .partition(at, at.plus(lasts), 1, 3).run();
-}
-
 // %%
 var central = cutCable(Central::new,        // n0 keeps the only counter
                        ms(32), ms(40));     // when the cable is cut, and for how long
@@ -162,8 +116,7 @@ drawIds(divided).title("A counter each: who gets an id once the cable is cut?")
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction: the messages of that run that were neither from nor to a client
-long betweenNodes = divided.sent() - divided.sent("Generate") - divided.sent("GenerateOk");
-reveal(messages, betweenNodes == 0 ? "none: the tills sent each other no messages" : "" + betweenNodes)
+reveal(messages, messagesBetweenTills(divided))
 
 // %% [markdown]
 // This time no arrow runs between the tills, so the partition has nothing to block. Both tills count 1, 2, but their names keep the ids
@@ -225,7 +178,8 @@ dash
     Function<Run<?>, List<String>> got = run -> run.trace().ofKind(Kind.SEND).stream().filter(e -> e.type().equals("GenerateOk"))
             .map(e -> e.to().name() + " " + inBrief(e.message())).sorted().toList();
     assert got.apply(central).equals(List.of("Ann 1", "Ann 3", "Bob 2")) && central.lost() == 1 : got.apply(central);
-    assert got.apply(divided).equals(List.of("Ann n0-1", "Ann n0-2", "Bob n1-1", "Bob n1-2")) && betweenNodes == 0 : got.apply(divided);
+    assert got.apply(divided).equals(List.of("Ann n0-1", "Ann n0-2", "Bob n1-1", "Bob n1-2")) : got.apply(divided);
+    assert messagesBetweenTills(divided).startsWith("none") : messagesBetweenTills(divided);
     assert (int) (Long.MAX_VALUE / 1e9 / 3_600 / 24 / 365.25) == 292 : "years";
     Harvest asked = quickRun(isolated(busyShop(Central::new))), counted = quickRun(isolated(busyShop(Prefixed::new)));
     for (var request : asked.between(ms(250), ms(750)).wishes()) assert (request.id() != null) == (request.machine() == 0) : request;
@@ -277,7 +231,7 @@ int medianDraws = draws[(draws.length - 1) / 2];
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from the median of those trials
-reveal(birthday, medianDraws < 2e6 ? "about 77 thousand" : medianDraws < 4e8 ? "about 65 million" : "about 2 billion")
+reveal(birthday, roughly(medianDraws))
 
 // %% [markdown]
 // ## 5 · How many bits are enough?
@@ -301,24 +255,8 @@ reveal(birthday, medianDraws < 2e6 ? "about 77 thousand" : medianDraws < 4e8 ? "
 // Because of the square root, only half of the bits count: 32 bits last for about 2¹⁶ ids, not 2³². So to give out twice as many ids at the
 // same risk, you need two more bits. Move the slider, and watch where the curve shoots up.
 
-// %% jupyter={"source_hidden": true}
-// Drawing: the probability of a collision for 32 bits, for 122 and for the chosen number
-Chart collisionChart(int chosen) {
-    double half = 1.18 * Math.pow(2, chosen / 2.0), firstDigit = Math.pow(10, Math.floor(Math.log10(half)));
-    double roughly = Math.rint(half / firstDigit) * firstDigit;
-    var chart = chart("With %d bits, a collision is likely after about %,.0f ids".formatted(chosen, roughly))
-            .subtitle("the curves are calculated; the coloured dot is the median of our trials")
-            .points("measured", new double[] {medianDraws}, new double[] {50})
-            .x("ids given out").y("probability of a collision (%)").logX().xFrom(1e3).xTo(1e20).label(half, 50, "more likely than not");
-    for (int bits : new TreeSet<>(List.of(32, chosen, 122))) {
-        double[] n = DoubleStream.iterate(1e3, ids -> ids <= 4 * Math.pow(2, bits / 2.0), ids -> ids * 1.2).toArray();
-        chart.paper(bits + " bits", n, Arrays.stream(n).map(ids -> 100 * Birthday.probability(ids, bits)).toArray());
-    }
-    return chart;
-}
-
 // %%
-knob("random bits per id", 24, 128, bits -> collisionChart(bits)).at(64)
+knob("random bits per id", 24, 128, bits -> collisionChart(bits, medianDraws)).at(64)
 
 // %% [markdown]
 // Even 64 bits last for only 5 billion ids, and a large service can use those up. That is why Java's `UUID.randomUUID()` returns ids as
@@ -345,10 +283,6 @@ knob("random bits per id", 24, 128, bits -> collisionChart(bits)).at(64)
 //
 // Let's go back to `Prefixed`, whose argument assumed that a node never forgets its count. But a crash erases a node's memory, so it
 // restarts as a new object, with its old name and `count = 0`.
-
-// %% jupyter={"source_hidden": true}
-// Helper: one till, at which Ann orders five times
-Cluster<Node<?>> oneTill(Supplier<Issuer> till) { return shop(1, till, ms(8), 5).names("n0", "Ann").latency(constant(ms(2))); }
 
 // %%
 var downAt = ms(25);
@@ -459,18 +393,6 @@ class Flake extends Issuer {
 // Half a second into the next run, n1's clock is set back by 200 ms. Each dot is an id that n1 gives out, and its height is the millisecond
 // in that id.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: a second of heavy load, and a chart of the milliseconds in n1's ids
-Cluster<Node<?>> busyShop(Supplier<? extends Node<?>> generator) { return threeTills(generator, ms(2), 500); }
-Harvest quickRun(Cluster<Node<?>> cluster) { return cluster.seeds(1, 1).map(run -> idsOf(run)).getFirst(); }     // records no picture
-Chart millisecondChart(Harvest ids) {
-    var given = ids.wishes().stream().filter(request -> request.machine() == 1 && request.id() != null).toList();
-    double[] asked = given.stream().mapToDouble(request -> request.at().toMillis()).toArray();
-    double[] inId = given.stream().mapToDouble(request -> (Long) request.id() >> 22).toArray();       // without node and sequence number
-    return chart("%d duplicates, %d requests refused".formatted(ids.duplicates(), ids.wishes().size() - ids.given()))
-            .x("true time of the order (ms)").y("millisecond in the id").points("ids of n1", asked, inId);
-}
-
 // %%
 int jumpAt = 500;
 Harvest setBack(Supplier<Issuer> till) {
@@ -489,29 +411,6 @@ ruleSwitch(4, () -> setBack(Flake::new))
 //
 // Let's put each design through all of today's faults, including a **total partition**, in which no till can reach any other. Before you
 // look, work out which designs survive a restart.
-
-// %% jupyter={"source_hidden": true}
-// Helpers: the faults, and a table of the duplicates that each design gives out under each
-Cluster<Node<?>> isolated(Cluster<Node<?>> cluster) {
-    for (int i = 0; i < 3; i++) cluster = cluster.partition(ms(200), ms(800), i, i + 3);       // node i and its client
-    return cluster;
-}
-List<String> faultNames() { return List.of("no fault", "total partition", "restart", "clock set back", "restart and clock"); }
-int duplicatesUnder(String fault, Supplier<? extends Node<?>> generator) {
-    var cluster = busyShop(generator);
-    if (fault.contains("partition")) cluster = isolated(cluster);
-    if (fault.contains("restart")) cluster = cluster.crash(0, ms(480), ms(520));
-    if (fault.contains("clock")) cluster = cluster.fault(new Fault.ClockJump(ms(500), 0, ms(-200)));
-    return quickRun(cluster).duplicates();
-}
-Matrix faultTable(Map<String, Supplier<? extends Node<?>>> designs) {
-    var table = Matrix.of("Duplicate ids in 1,500 requests", "design").subtitle("3 nodes; restarts and clock faults strike n0");
-    designs.forEach((design, generator) -> faultNames().forEach(fault -> {
-        int duplicates = duplicatesUnder(fault, generator);
-        table.cell(design, fault, duplicates == 0, "" + duplicates);
-    }));
-    return table;
-}
 
 // %%
 var candidates = new LinkedHashMap<String, Supplier<? extends Node<?>>>();
@@ -546,7 +445,7 @@ faultTable(candidates)
     assert quickRun(busyShop(Flake::new)).wishes().equals(quickRun(busyShop(Snowflake::new)).wishes()) : "they differ only in rule 4";
     assert setBack(Snowflake::new).duplicates() > 0 && setBack(Snowflake::new).servedPercent() == 100 : "without the rule";
     assert setBack(Flake::new).duplicates() == 0 && setBack(Flake::new).servedPercent() < 100 : "with the rule";
-    var marks = candidates.values().stream().map(generator -> faultNames().stream()
+    var marks = candidates.values().stream().map(generator -> FAULT_NAMES.stream()
             .map(fault -> duplicatesUnder(fault, generator) == 0 ? "." : "x").collect(Collectors.joining())).toList();
     assert marks.equals(List.of("xxxxx", "..x.x", "..x.x", ".....", "....x")) : marks;
     assert Math.round(1e4 * Birthday.pairs(1_500, 32)) == 3 && duplicatesUnder("no fault", () -> new RandomBits(32)) == 0 : "too small";
