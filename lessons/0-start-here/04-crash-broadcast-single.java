@@ -17,34 +17,8 @@ import java.time.Duration;
 lesson("04-crash-broadcast-single", "0.1")
 
 // %% jupyter={"source_hidden": true}
-// Drawing: a run's messages, with a callout at a read that differs from the last value sent, or that changes in flight
-String inBrief(MessageText message) {
-    if (message.has("messages")) return message.text("messages");
-    if (message.has("message")) return "store " + message.text("message");
-    return message.type().equals("Read") ? "read" : "ok";
-}
-SpaceTime drawRun(Run<?> run) {
-    var picture = run.spaceTime().withoutFields().saying(text -> inBrief(MessageText.of(text)))
-            .without(e -> e.type().equals("Wake") || e.type().equals("Alarm") && e.kind() != Kind.FIRE);
-    if (run.failed() && run.failure().contains("changed after it was sent"))
-        return picture.violation(e -> e.kind() == Kind.FAIL, "the response has changed on its way");
-    String expected = "[]";
-    for (Event e : run.events()) {
-        if (e.kind() == Kind.DELIVER && e.type().equals("Broadcast")) expected = "[" + e.message().text("message") + "]";
-        if (e.kind() == Kind.SEND && e.type().equals("ReadOk") && !inBrief(e.message()).equals(expected))
-            return picture.violation(e.seq(), "returns " + inBrief(e.message()) + " instead of " + expected);
-    }
-    return picture;
-}
-
-// %% jupyter={"source_hidden": true}
 // Drawing: Ann's value does not survive a power cut
-var powerCut = cluster(1, SimpleFlood::new).names("server").client("Ann", ann -> {
-    ann.call(ann.node(0), new Broadcast(1, 7), seconds(1));
-    ann.pause(ms(40));
-    ann.call(ann.node(0), new Read(2), seconds(1));
-}).latency(constant(ms(10))).crash(0, ms(30), ms(50)).run();
-drawRun(powerCut).title("The server says ok, and then forgets").subtitle("it keeps its values only in memory")
+serverForgets()
 
 // %% [markdown]
 // When Ann comes back, she reads an empty list. The 7 is gone, although she did everything right. This week you will build a service that
@@ -139,17 +113,7 @@ class OnSet extends Node<Request> {
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the path of one value to the disk
-sketch("The acknowledgement leaves only when the disk has the value", "client", "node", "cache", "disk")
-        .icon("client", "person")
-        .subtitle("node, page cache and disk are parts of one machine")
-        .role("node", "your program").role("cache", "page cache").holds("node cache", "lost in a crash").holds("disk", "survives a crash")
-        .arrow("client", "node", "store 7", "The client sends 7, and the node adds it to its set.")
-        .arrow("node", "cache", "write 7", "The write returns as soon as the page cache has the 7.")
-        .arrow("node", "cache", "sync", "The node asks for a sync, and waits.")
-        .arrow("cache", "disk", "save 7", "The operating system puts the 7 on the disk.")
-        .arrow("cache", "node", "synced", "The sync returns: the 7 is durable.")
-        .arrow("node", "client", "ok", "Only now does the node acknowledge it.")
-        .follow("7").mark("write 7", "Written, but not yet safe")
+writeSyncRespond()
 
 // %% [markdown]
 // So the rule is **write, sync, respond**, in that order. Of course, a value on the disk helps only if the node looks there. Whenever it
@@ -266,6 +230,7 @@ drawRun(live).rows("Ann", "node", "Bob").title("Can a response change in flight?
 {
     assert calm.isValid() && !killed.isValid() && killed.number("workload", "lost-count") == 52 : killed;
     assert killed.number("stats", "by-f", "broadcast", "ok-count") == 52 : killed;
+    var powerCut = powerCut();
     assert powerCut.sent("BroadcastOk") == 1 && ((SimpleFlood) powerCut.node(0)).values().isEmpty() : powerCut;
     var normal = cluster(1, OnSet::new).client("Ann", c -> {
         for (int value : List.of(7, 7, 8)) c.call(c.node(0), new Broadcast(value, value), seconds(1));
@@ -315,22 +280,17 @@ class OnDisk extends Node<Talk> {                       // Talk: a request or a 
 // try every possible order of events. A client sends a 7, and there may be up to two crashes. After every step, the checker tests our
 // promise: if the client has its *ok* and the node is up, the node has the 7.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: a client that sends 7, the promise that the node has made to it, and a search of all runs with at most two crashes
-class Sender extends Node<BroadcastOk> implements ClientNode {
-    boolean acknowledged = false;
-    @Override protected void start() { send(members().getFirst(), new Broadcast(1, 7)); }
-    @Override protected void receive(NodeId from, BroadcastOk ok) { acknowledged = true; }
-}
+// %%
 boolean keepsPromise(List<Node<?>> nodes) {
-    return !(nodes.get(0) instanceof OnDisk node && nodes.get(1) instanceof Sender client && client.acknowledged && node.latest != 7);
+    boolean hasOk = ((Sender) nodes.get(1)).acknowledged();
+    return !hasOk || ((OnDisk) nodes.get(0)).latest == 7;
 }
 Exploration<Node<?>> tryEveryCrash(Supplier<OnDisk> node) {
-    return explore(1, node).with(1, Sender::new).names("node", "client").crashes(2).restarts(2)
-            .always("no acknowledged value is lost", state -> !state.isUp(0) || !state.isUp(1) || keepsPromise(state.nodes()));
+    return explore(1, node).with(1, Sender::new)        // a Sender sends the 7
+            .names("node", "client").crashes(2).restarts(2)
+            .always("no acknowledged value is lost",
+                    s -> !s.isUp(0) || !s.isUp(1) || keepsPromise(s.nodes()));
 }
-
-// %%
 tryEveryCrash(OnDisk::new).verdict()
 
 // %% [markdown]
@@ -421,29 +381,11 @@ predict(question, "", "never: 20 ms is too short", "1 run in 1,000", "1 run in 1
 // %% [markdown]
 // ### One run that loses a value
 
-// %% jupyter={"source_hidden": true}
-// Helpers: runs in which a client starts at a random moment, sends 1 and 2, and reads after a crash; the first that loses a value
-Sweep<Node<?>> crashRuns(Supplier<OnDisk> node, int count) {
-    return cluster(1, node).names("node").client("client", c -> {
-        c.pause(micros(c.random().nextInt(99_000)));
-        c.call(c.node(0), new Broadcast(1, 1), ms(20));
-        c.pause(ms(98));                                                // and 2 ms for the round trip
-        c.call(c.node(0), new Broadcast(2, 2), ms(20));
-        c.pause(ms(110));
-        c.call(c.node(0), new Read(3), ms(20));
-    }).latency(constant(ms(1))).crash(0, ms(200), ms(205)).seeds(1, count);
-}
-boolean losesValue(Run<Node<?>> run) { return ((OnDisk) run.node(0)).latest != 2; }
-Object firstRunThatLoses(Supplier<OnDisk> node) {
-    var run = crashRuns(node, 100).first(r -> losesValue(r));
-    if (run == null) return "None of 100 runs loses an acknowledged value.";
-    var picture = drawRun(run).byStep().title("The node acknowledges 2, crashes, and restarts without it");
-    for (Event e : run.trace().ofKind(Kind.FIRE)) if (e.type().equals("Alarm")) picture = picture.mark(e.seq(), "sync");
-    return picture;
-}
-
 // %%
-firstRunThatLoses(() -> new Lazy(20))   // the delay in ms; try OnDisk::new
+// In each of 100 runs, a client sends 1 and 2, and reads after a crash.
+boolean losesValue(Run<?> run) { return ((OnDisk) run.node(0)).latest != 2; }
+firstRunThatLoses(crashRuns(() -> new Lazy(20), 100),   // delay in ms; try OnDisk::new
+        run -> losesValue(run))
 
 // %% [markdown]
 // Compare the two values. After the 1, the alarm goes off and the node syncs, so the 1 is safe. After the 2, the crash comes first, and
@@ -454,26 +396,15 @@ firstRunThatLoses(() -> new Lazy(20))   // the delay in ms; try OnDisk::new
 // The latest value is at risk for 20 ms in every 100, so one crash in five falls into that window, and half of those lose the coin toss.
 // That should make one run in ten. Let's measure it, for several delays.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: losses(node), the runs out of 500 that lose a value; lossChart(delay, delay, …)
-Count losses(Supplier<OnDisk> node) { return crashRuns(node, 500).count("a loss", run -> losesValue(run)); }
-Chart lossChart(int... delays) {
-    double[] xs = Arrays.stream(delays).sorted().distinct().asDoubleStream().toArray();
-    double[] measured = Arrays.stream(xs).map(delay -> 100 * losses(() -> new Lazy((int) delay)).share()).toArray();
-    double[] all = DoubleStream.concat(DoubleStream.of(0), Arrays.stream(xs)).toArray();
-    return chart("How often does a late sync lose an acknowledged value?").subtitle("a value every 100 ms, one crash; 500 runs per point")
-            .x("delay from response to sync (ms)").y("runs that lose a value (%)").yFrom(0).xFrom(0).points("measured", xs, measured)
-            .paper("predicted", all, Arrays.stream(all).map(delay -> Math.min(delay, 100) / 2).toArray()).label(20, 10, "1 run in 10");
-}
-
 // %%
-lossChart(5, 20, 40, 60, 80)            // delays in ms
+Count losses(Supplier<OnDisk> node) {
+    return crashRuns(node, 500).count("a loss", run -> losesValue(run));
+}
+lossChart(delay -> losses(() -> new Lazy(delay)), 5, 20, 40, 60, 80)   // delays in ms
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction: the option that is closest to the measurement
-double lostShare = losses(() -> new Lazy(20)).share();
-reveal(question, lostShare == 0 ? "never: 20 ms is too short"
-        : lostShare < 0.01 ? "1 run in 1,000" : lostShare < 0.25 ? "1 run in 10" : "1 run in 2")
+reveal(question, howOften(losses(() -> new Lazy(20))))
 
 // %% [markdown]
 // The measurements follow the predicted line, so a shorter delay does make losses rarer. But as `Eager` showed, even one line is too late,
@@ -489,6 +420,7 @@ reveal(question, lostShare == 0 ? "never: 20 ms is too short"
 
 // %% tags=["check"]
 {
+    double lostShare = losses(() -> new Lazy(20)).share();
     assert Math.abs(lostShare - 0.1) < 0.04 && losses(OnDisk::new).hits() == 0 : lostShare;
     for (int delay : List.of(5, 40, 80)) {
         double share = losses(() -> new Lazy(delay)).share();
@@ -655,16 +587,6 @@ class Group extends OnDisk {
             waiting.clear();
         } else super.receive(from, msg);
     }
-}
-
-// %% jupyter={"source_hidden": true}
-// Helper: secondsFor(node), the time until 20 clients have had 20 values each acknowledged; a sync takes 10 ms, a message 1 ms
-double secondsFor(Supplier<OnDisk> node) {
-    Consumer<Client> twentyValues = c -> { for (int v = 1; v <= 20; v++) c.call(c.node(0), new Broadcast(v, v), seconds(60)); };
-    Cluster<Node<?>> all = cluster(1, node).client("c0", twentyValues);
-    for (int i = 1; i < 20; i++) all = all.client("c" + i, twentyValues);
-    var slowDisk = new Fault.DiskSlow(Duration.ZERO, null, 0, ms(10));
-    return all.fault(slowDisk).latency(constant(ms(1))).withoutFields().run().orThrow().trace().end() / 1e9;
 }
 
 // %%
