@@ -10,6 +10,7 @@
 // %% tags=["setup"]
 import static distsys.Lab.*;
 import static distsys.figures.SpannerFigures.*;
+import static distsys.figures.TrueTimeFigures.*;
 import distsys.algo.spanner.*;
 import distsys.algo.spanner.GroupLeader.*;
 import distsys.algo.spanner.Spanserver.Places;
@@ -18,53 +19,8 @@ import distsys.run.Fault;
 lesson("58-spanner", "0.1")
 
 // %% jupyter={"source_hidden": true}
-// Helpers: Ann, Bob, their timestamps, and words for their messages
-class Ann extends Node<Object> implements ClientNode {
-    record PhoneCall() {}                              // carries no timestamp
-    long stamp;
-    @Override protected void start() { after(ms(10), "buy"); }
-    @Override protected void receive(NodeId from, Object msg) {
-        if (msg instanceof Committed receipt) { stamp = receipt.stamp(); send(members().get(id().index() + 1), new PhoneCall()); }
-        else send(members().getFirst(), new Commit("card"));
-    }
-}
-class Bob extends Node<Object> implements ClientNode {
-    long stamp;
-    List<String> report = List.of();
-    final int paysAt, readsAt;                         // the numbers of two servers
-    Bob(int paysAt, int readsAt) { this.paysAt = paysAt; this.readsAt = readsAt; }
-    @Override protected void receive(NodeId from, Object msg) {
-        if (msg instanceof Committed receipt) { stamp = receipt.stamp(); send(members().get(readsAt), new ReadAt(stamp)); }
-        else if (msg instanceof Found found) report = found.transactions();
-        else send(members().get(paysAt), new Commit("payment"));
-    }
-}
-long card(Run<Node<?>> run) { return ((Ann) run.nodes().stream().filter(node -> node instanceof Ann).findFirst().get()).stamp; }
-Bob bob(Run<Node<?>> run) { return (Bob) run.nodes().stream().filter(node -> node instanceof Bob).findFirst().get(); }
-boolean inOrder(Run<Node<?>> run) { return card(run) < bob(run).stamp; }
-boolean hasCard(Run<Node<?>> run) { return bob(run).report.contains("card"); }
-String inMs(double micros) { return (Math.abs(micros) < 100 ? "%.3f" : "%.1f").formatted(micros / 1000).replaceAll("\\.0+$", ""); }
-String inWords(MessageText message) {
-    return switch (message.type()) {
-        case "PhoneCall" -> "phone call";
-        case "Commit" -> Map.of("card", "buy a card", "payment", "pay").getOrDefault(message.text("transaction"), "buy");
-        case "Committed" -> message.text("transaction").replace("payment", "paid") + " @" + inMs(message.number("stamp"));
-        case "Prepared" -> "prepared @" + inMs(message.number("stamp"));
-        case "ReadAt" -> "read @" + inMs(message.number("at"));
-        case "Found" -> "found " + message.list("transactions").stream().findFirst().orElse("nothing");
-        default -> message.type().toLowerCase();
-    };
-}
-Cluster<Node<?>> twoShops(Supplier<Node<Object>> shopA, Supplier<Node<Object>> shopB) {
-    return cluster(1, shopA).with(1, Ann::new).with(1, () -> new Bob(3, 0)).with(1, shopB).names("shopA", "Ann", "Bob", "shopB");
-}
-
-// %% jupyter={"source_hidden": true}
 // Drawing: a gift card is spent before it is sold
-var naive = twoShops(GroupLeader::new, GroupLeader::new).latency(constant(ms(1)))
-        .fault(new Fault.ClockJump(ms(0), 0, ms(6))).run();    // A is 6 ms fast
-naive.touch().title("Does Bob's report find the card that he paid with?").between(ms(9), ms(26)).hide("LogLine")
-        .saying(text -> inWords(MessageText.of(text))).check("the report includes the card", run -> hasCard(run))
+spentBeforeSold()
 
 // %% [markdown]
 // The card is sold first, but its receipt says 17 ms, while the payment's says 14. No server has failed and no message was lost. Shop A's
@@ -151,29 +107,24 @@ var question = "After assigning a timestamp, how long must a shop wait to be saf
         + "whatever the clocks show?";
 predict(question, "", "4 ms", "8 ms", "16 ms")
 
-// %% jupyter={"source_hidden": true}
-// Helpers: how many of 81 pairs of clocks give the wrong order, and a chart of that
-long wrongOrders(int wait) {
-    return IntStream.range(0, 81).filter(i -> !inOrder(twoShops(() -> new Shop(i / 9 - 4, wait), () -> new Shop(i % 9 - 4, wait))
-            .latency(constant(micros(100))).withoutFields().run())).count();
-}
-Chart waitChart(double[] wrong) {
-    double[] waits = IntStream.range(0, wrong.length).asDoubleStream().toArray();
-    var chart = chart("Which waits keep the timestamps in order?").subtitle("81 combinations of two clocks, each wrong by at most ε = 4 ms")
-            .x("wait (ms)").y("combinations in the wrong order").yFrom(0).line("out of 81", waits, wrong).points("out of 81", waits, wrong);
-    for (int wait = 0; wait < wrong.length; wait++) if (wrong[wait] == 0) return chart.label(wait, 0, "none from " + wait + " ms on");
-    return chart;
-}
-
 // %%
+long wrongOrders(int wait) {
+    var errors = List.of(-4, -3, -2, -1, 0, 1, 2, 3, 4);     // in ms
+    long count = 0;
+    for (int a : errors) for (int b : errors) {
+        var run = twoShops(() -> new Shop(a, wait), () -> new Shop(b, wait))
+                .latency(constant(micros(100))).withoutFields().run();
+        if (!inOrder(run)) count++;
+    }
+    return count;
+}
 double[] wrong = IntStream.rangeClosed(0, 10)                // waits, in ms
         .mapToDouble(wait -> wrongOrders(wait)).toArray();   // of the 81
 waitChart(wrong)
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction: the shortest wait with no wrong order
-reveal(question, IntStream.range(0, wrong.length).filter(wait -> wrong[wait] == 0)
-        .mapToObj(wait -> wait + " ms").findFirst().orElse("longer"))
+reveal(question, shortestSafeWait(wrong))
 
 // %% [markdown]
 // The line reaches zero at 8 ms, which is 2ε. Why twice? Suppose that A's clock is the full 4 ms fast. A adds another 4 ms to get `latest`,
@@ -196,23 +147,6 @@ reveal(question, IntStream.range(0, wrong.length).filter(wait -> wrong[wait] == 
 // ### Why are the two rules enough?
 //
 // Here are Ann and Bob again, now with both rules.
-
-// %% jupyter={"source_hidden": true}
-// Helpers: the two timestamps in words, and a picture of both commit waits
-String stamps(Run<Node<?>> run) {
-    return "The card gets timestamp " + inMs(card(run)) + " and the later payment " + inMs(bob(run).stamp)
-            + (inOrder(run) ? ": the right order" : ", but the payment's should be larger");
-}
-Predicate<Event> arrival(String node, String type) {
-    return e -> e.kind() == Kind.DELIVER && e.node().name().equals(node) && e.type().equals(type);
-}
-String pick(long stamp) { return "picks " + inMs(stamp) + " from [" + inMs(stamp - 8_000) + ", " + inMs(stamp) + "]"; }
-StateTimeline commitWaits(Run<Node<?>> run) {
-    return run.timeline().timer("WaitOver", "commit wait").messages(e -> inWords(e.message())).follow("card", "payment")
-            .mark(arrival("shopB", "Commit"), pick(bob(run).stamp)).mark(arrival("shopA", "Commit"), pick(card(run)))
-            .title(stamps(run)).subtitle("the axis shows the true time, which neither shop knows")
-            .between(ms(8), Duration.ofNanos(run.trace().end()).plus(ms(2)));
-}
 
 // %%
 // A's clock is 3 ms fast, and B's is 3 ms slow. Both shops wait for 8 ms.
@@ -346,15 +280,7 @@ grade("58-commit-wait", MyLeader.class)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: one sale in a Paxos group
-sketch("Shop A is really three replicas, in three data centres", "Ann", "A1", "A2 A3").subtitle("shop B is another such group")
-        .icon("Ann", "person")
-        .role("A1", "leader").role("A2 A3", "follower")
-        .arrow("Ann", "A1", "buy card", "Ann sends her write to the leader, which picks timestamp 18.")
-        .arrow("A1", "A2", "card @18", "The leader sends the log entry to one follower.")
-        .arrow("A1", "A3", "card @18", "It sends the same entry to the other.")
-        .arrow("A2", "A1", "stored", "With the first reply, a majority has the entry.")
-        .arrow("A1", "Ann", "receipt", "When the commit wait is over too, Ann gets her receipt.")
-        .follow("card").mark("receipt", "Waits for a majority and for the clock")
+saleInAGroup()
 
 // %% [markdown]
 // Ann now has two things to wait for. But the clock keeps running while the entry travels, so her commit need only take the *longer* of the
@@ -388,19 +314,7 @@ sketch("Shop A is really three replicas, in three data centres", "Ann", "A1", "A
 
 // %% jupyter={"source_hidden": true}
 // Drawing: two-phase commit across two Paxos groups
-sketch("Both shops apply Bob's purchase at the same timestamp", "Bob", "A1 B1", "A2-A3 B2-B3")
-        .icon("Bob", "person")
-        .subtitle("A1 and B1 lead the two groups; the followers' replies are left out")
-        .role("Bob", "client").role("A1", "coordinator").role("B1", "participant").role("A2-A3 B2-B3", "followers")
-        .arrow("Bob", "A1", "buy both", "Bob asks A1 to commit. A1 takes the write lock.")
-        .arrow("A1", "B1", "prepare", "A1 asks B1 to prepare. B1 takes the write lock.")
-        .arrow("B1", "B2-B3", "prepared @15", "B1 logs its prepare timestamp, 15.")
-        .arrow("B1", "A1", "yes, ≥ 15", "When a majority has it, B1 votes yes.")
-        .arrow("A1", "A2-A3", "decision @20", "A1's latest was 20, so it picks 20 and logs that.")
-        .arrow("A1", "Bob", "receipt @20", "After the commit wait, A1 applies, unlocks and replies.")
-        .arrow("A1", "B1", "commit @20", "It also sends the outcome to B1.")
-        .arrow("B1", "B2-B3", "outcome @20", "B1 logs the outcome, applies at 20 and unlocks.")
-        .follow("20")
+purchaseInTwoGroups()
 
 // %% [markdown]
 // The coloured arrows show the one timestamp, 20, spreading from the coordinator. Had B prepared at 24, A would have had to pick at least
@@ -459,15 +373,7 @@ grade("58-commit-wait", MyLeader.class)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: an audit reads both shops at one timestamp, while Bob buys
-sketch("Bob buys in the middle of the audit, which still finds 5 and 5", "audit", "shopA shopB", "Bob")
-        .icon("Bob", "person")
-        .subtitle("each shop keeps two versions of its stock").role("audit", "reads @14")
-        .role("shopA", "5 lamps @10").holds("shopA", "4 lamps @20").role("shopB", "5 bulbs @10").holds("shopB", "4 bulbs @20")
-        .arrow("shopA", "audit", "5 lamps", "The audit reads shop A at timestamp 14.")
-        .arrow("Bob", "shopA", "buy @20", "Bob's purchase commits at timestamp 20 in shop A.")
-        .arrow("Bob", "shopB", "buy @20", "It does so in shop B too. The old versions stay.")
-        .arrow("shopB", "audit", "5 bulbs", "The audit reads shop B, still at timestamp 14.")
-        .icon("audit", "person").follow("5", "20").mark("5 bulbs", "The old version")
+auditDuringAPurchase()
 
 // %% [markdown]
 // Because the purchase has the same timestamp in both groups, the audit sees all of it or none of it. Bob does not have to wait, and
@@ -493,39 +399,6 @@ sketch("Bob buys in the middle of the audit, which still finds 5 and 5", "audit"
 // How can a follower be sure about what it has not received? Remember that timestamps grow along the log, which it applies in order. Once
 // it has applied an entry with timestamp 18, all later entries have larger ones. So as long as every sale stays within one group, its safe
 // time is simply 18.
-
-// %% jupyter={"source_hidden": true}
-// Helpers: a leader whose entries are late, and a picture of the audit's read
-Run<Node<?>> lateEntries(Supplier<Node<Object>> follower, Duration delay) {
-    class Leader extends Node<Object> {
-        @Override protected void start() {
-            after(ms(19), new Committed("card", 18_000));
-            after(ms(31), new Committed("no-op", 30_000));
-        }
-        @Override protected void receive(NodeId from, Object entry) { send(members().get(1), entry); }
-    }
-    return cluster(1, () -> new Leader()).with(1, follower).client("audit", audit -> {
-        audit.pause(ms(20));
-        audit.call(audit.node(1), new ReadAt(21_000), seconds(1));
-    }).names("leader", "follower").latency(constant(ms(1)))
-            .fault(new Fault.Lag(ms(0), seconds(1), List.of(0), List.of(1), delay.minusMillis(1))).run();
-}
-Duration timeOf(Run<Node<?>> run, Predicate<Event> which) {
-    return Duration.ofNanos(run.events().stream().filter(which).findFirst().get().time());
-}
-boolean findsCard(Run<Node<?>> run) {
-    return run.events().stream().filter(arrival("audit", "Found")).anyMatch(e -> e.message().list("transactions").contains("card"));
-}
-StateTimeline auditLanes(Run<Node<?>> run) {
-    Predicate<Event> answer = e -> e.kind() == Kind.SEND && e.type().equals("Found");
-    Duration asked = timeOf(run, arrival("follower", "ReadAt")), answered = timeOf(run, answer);
-    var picture = run.timeline().messages(e -> inWords(e.message())).rows("leader", "follower", "audit").follow("card")
-            .title("The audit " + (findsCard(run) ? "finds" : "misses") + " the card").subtitle("@ marks a timestamp")
-            .between(ms(12), Duration.ofNanos(run.trace().ofKind(Kind.DELIVER).getLast().time()).plus(ms(8)));
-    if (!findsCard(run)) return picture.violation(answer, "the card is still on its way");
-    return asked.equals(answered) ? picture : picture.bar("follower", asked, answered, "waits until its safe time reaches 21")
-            .mark(arrival("follower", "Committed"), "safe time 18: not enough");
-}
 
 // %%
 class Follower extends Node<Object> {
@@ -733,21 +606,6 @@ grade("58-commit-wait", MyLeader.class)
 // Here is a recording of our solution to the exercise, which has only leaders. B's pause before its vote stands for logging the prepare
 // record.
 
-// %% jupyter={"source_hidden": true}
-// Helper: purchase(run) draws the two leaders' waits in Bob's purchase
-Event firstAt(Run<Node<?>> run, String node, Kind kind, String type) {
-    return run.trace().ofKind(kind).stream().filter(e -> e.type().equals(type) && e.node().name().equals(node)).findFirst().get();
-}
-Duration timeAt(Run<Node<?>> run, String node, Kind kind, String type) { return Duration.ofNanos(firstAt(run, node, kind, type).time()); }
-StateTimeline purchase(Run<Node<?>> run) {
-    return run.timeline().messages(e -> inWords(e.message())).follow("purchase")
-            .bar("shopA", timeAt(run, "shopA", Kind.DELIVER, "Prepared"), timeAt(run, "shopA", Kind.SEND, "Committed"), "commit wait")
-            .bar("shopB", timeAt(run, "shopB", Kind.DELIVER, "Prepare"), timeAt(run, "shopB", Kind.DELIVER, "Committed"),
-                    "prepared, outcome unknown")
-            .subtitle("shop A coordinates; @ marks a timestamp in ms; the axis shows the true time")
-            .between(ms(9), Duration.ofNanos(run.trace().ofKind(Kind.DELIVER).getLast().time()).plus(ms(2)));
-}
-
 // %% tags=["recorded"]
 // Recorded: our solution commits one purchase in two groups
 var spanning = IntStream.rangeClosed(1, 100).mapToObj(seed -> cluster(2, MyLeader::new).client("Bob", bob -> {
@@ -861,24 +719,6 @@ class Replica extends ReplicaBase {
 // %% [markdown]
 // Here is Ann's purchase, with ε = 4 ms and a leader whose clock is 3 ms fast. Press **Play**. The ring around A1 is its commit wait.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: Ann buys from one group of three; explained(run) labels the view
-Cluster<Node<?>> oneShop(Supplier<Replica> replica) {
-    return cluster(3, replica).client("Ann", ann -> {
-        ann.pause(ms(10));
-        ann.call(ann.node(0), new Commit("card"), seconds(1));
-    }).names("A1", "A2", "A3").fifo();
-}
-ClusterView explained(Run<Node<?>> run) {
-    return run.view().timers("WaitOver").role("A1", "leader").role("A2 A3", "follower")
-            .row("log", "records").row("applied up to", "{safeTime} µs")
-            .label("Commit", "Commit").note("Commit", "Ann asks the leader to commit her purchase.")
-            .label("Append", "Append").note("Append", "The leader picks the timestamp and sends the record to its followers.")
-            .label("Stored", "Stored").note("Stored", "The followers confirm that they have stored it.")
-            .label("Apply", "Apply").note("Apply", "The leader has finished waiting, and the record becomes visible.")
-            .label("Committed", "Committed").note("Committed", "Only now does Ann get her receipt.");
-}
-
 // %%
 var oneSale = oneShop(() -> new Replica(4, 3))                 // ε, clock error
         .latency(constant(ms(1))).run();
@@ -888,50 +728,6 @@ explained(oneSale).title("One commit in one group")
 // ### The intervals during a commit wait
 //
 // The next picture shows the commit wait of section 2 as `Replica` does it, with both leaders' intervals at every instant.
-
-// %% jupyter={"source_hidden": true}
-// Helper: two groups of three, with Ann and Bob
-Cluster<Node<?>> shops(Supplier<Replica> shopA, Supplier<Replica> shopB) {
-    return cluster(3, shopA).with(3, shopB).with(1, Ann::new).with(1, () -> new Bob(3, 2))
-            .names("A1", "A2", "A3", "B1", "B2", "B3", "Ann", "Bob").latency(constant(ms(1))).fifo();
-}
-
-// %% jupyter={"source_hidden": true}
-// Helper: the true times (µs) of the steps of a leader's first commit
-record Steps(Replica leader, long chosen, long replicated, long waited, long replied) {
-    static long when(Run<Node<?>> run, int node, Kind kind, String type) {
-        return run.events().stream().filter(e -> e.kind() == kind && e.type().equals(type) && e.node().index() == node)
-                .mapToLong(e -> e.time() / 1_000).findFirst().orElse(0);
-    }
-    static Steps of(Run<Node<?>> run, int node) {
-        var leader = (Replica) run.nodes().get(node);
-        long chosen = when(run, node, Kind.DELIVER, "Commit"), replied = when(run, node, Kind.SEND, "Committed");
-        long passed = leader.records.firstKey() - leader.error + leader.epsilon + 1;
-        return new Steps(leader, chosen, when(run, node, Kind.DELIVER, "Stored"), Math.clamp(passed, chosen, replied), replied);
-    }
-    long earliest(long time) { return time + leader.error - leader.epsilon; }
-    long latest(long time) { return time + leader.error + leader.epsilon; }
-    String interval(long time) { return "[" + inMs(earliest(time)) + ", " + inMs(latest(time)) + "]"; }
-}
-
-// %% jupyter={"source_hidden": true}
-// Helper: intervals(run) draws both leaders' TrueTime intervals against the true time
-double[] millis(long... micros) { return Arrays.stream(micros).mapToDouble(time -> time / 1000.0).toArray(); }
-Chart intervals(Run<Node<?>> run) {
-    Steps a = Steps.of(run, 0), b = Steps.of(run, 3);
-    long from = a.chosen() - 3_000, to = b.chosen() + 3_000, s = card(run);
-    return chart(stamps(run)).subtitle("each band is a leader's TrueTime interval: its upper edge is latest, its lower edge is earliest")
-            .x("true time (ms)").y("timestamp (ms)")
-            .yFrom(LongStream.of(s, bob(run).stamp, from, a.earliest(from), b.earliest(from)).min().getAsLong() / 1e3)
-            .band("A1's interval", millis(from, to), millis(a.earliest(from), a.earliest(to)), millis(a.latest(from), a.latest(to)))
-            .band("B1's interval", millis(from, to), millis(b.earliest(from), b.earliest(to)), millis(b.latest(from), b.latest(to)))
-            .line("true time", millis(from, to), millis(from, to))
-            .line("commit wait", millis(a.chosen(), a.waited()), millis(s, s))
-            .label(a.chosen() / 1e3, s / 1e3, a.interval(a.chosen()) + ": A1 picks " + inMs(s))
-            .label(a.replied() / 1e3, s / 1e3, a.interval(a.replied()) + ": A1 replies")
-            .label(b.chosen() / 1e3, bob(run).stamp / 1e3, b.interval(b.chosen()) + ": B1 picks " + inMs(bob(run).stamp))
-            .yTo(LongStream.of(bob(run).stamp, to, a.latest(to), b.latest(to)).max().getAsLong() / 1e3);
-}
 
 // %%
 int epsilon = 4, errorA = 3, errorB = -3;                      // all in ms
@@ -957,22 +753,12 @@ intervals(waiting)
 // Not necessarily. The commit wait begins when the timestamp is chosen, and the clock keeps running while the record travels to the
 // followers. So the commit takes **the longer of the two, not their sum**. Move the followers further away:
 
-// %% jupyter={"source_hidden": true}
-// Helpers: followers at a distance; overlap(run) draws what happens at the same time
-Run<Node<?>> withFollowersAway(int oneWayMs) {
-    return shops(() -> new Replica(4, 3), () -> new Replica(4, -3)).distance(ms(Math.max(0, oneWayMs - 1)), 1, 2, 4, 5).run();
-}
-StateTimeline overlap(Run<Node<?>> run) {
-    Steps a = Steps.of(run, 0);
-    long paxos = a.replicated() - a.chosen(), wait = a.waited() - a.chosen(), whole = a.replied() - a.chosen();
-    return run.timeline().subtitle("Ann's purchase at leader A1; ε = 4 ms").between(ms(10), ms(32))
-            .title("Replication takes " + inMs(paxos) + " ms, the commit wait " + inMs(wait) + " ms, and the commit " + inMs(whole) + " ms")
-            .bar("Paxos", micros(a.chosen()), micros(a.chosen() + Math.max(0, paxos)), "replication: " + inMs(paxos) + " ms")
-            .bar("clock", micros(a.chosen()), micros(a.waited()), "commit wait: " + inMs(wait) + " ms").tone("work", "replication")
-            .mark(e -> e.type().equals("Committed"), "A1 replies to Ann after " + inMs(whole) + " ms");
-}
-
 // %%
+Run<Node<?>> withFollowersAway(int oneWayMs) {
+    var extra = ms(Math.max(0, oneWayMs - 1));         // every link takes 1 ms anyway
+    return shops(() -> new Replica(4, 3), () -> new Replica(4, -3))
+            .distance(extra, 1, 2, 4, 5).run();        // the four followers
+}
 knob("one way to the followers (ms)", 1, 10,
         oneWay -> overlap(withFollowersAway(oneWay))).at(3)
 
@@ -989,28 +775,12 @@ knob("one way to the followers (ms)", 1, 10,
 //
 // In this run, Bob asks the follower A3 for his report, and the link from A1 to A3 is slow.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: a slow link from A1 to A3, and a picture of Bob's read
-Run<Node<?>> withLaggingFollower(Duration lag) {
-    return shops(() -> new Replica(4, 3), () -> new Replica(4, -3))
-            .fault(new Fault.Lag(ms(0), seconds(1), List.of(0), List.of(2), lag)).run();
-}
-Chart followerRead(Run<Node<?>> run) {
-    long asked = Steps.when(run, 2, Kind.DELIVER, "ReadAt"), answered = Steps.when(run, 2, Kind.SEND, "Found"), t = bob(run).stamp;
-    var safe = new TreeMap<Double, Double>(Map.of(0.0, 0.0));  // true time → A3's safe time
-    for (Event e : run.events()) if (e.kind() == Kind.DELIVER && e.type().equals("Apply") && e.node().index() == 2)
-        safe.put(e.time() / 1e6, Long.parseLong(e.payload().replaceAll("\\D", "")) / 1e3);
-    double last = safe.lastEntry().getValue(), top = Math.max(last, t / 1e3) + 5;
-    safe.put(Math.max(safe.lastKey(), answered / 1e3) + 10, last);
-    return chart("A3 holds Bob's read for " + inMs(answered - asked) + " ms, and " + (hasCard(run) ? "finds" : "misses") + " the card")
-            .subtitle("the safe time rises whenever the follower A3 applies a record").x("true time (ms)").y("timestamp (ms)")
-            .band("the read waits", millis(asked, answered), millis(0, 0), new double[] {top, top})
-            .steps("A3's safe time", safe.keySet().stream().mapToDouble(x -> x).toArray(),
-                    safe.values().stream().mapToDouble(y -> y).toArray())
-            .label(asked / 1e3, t / 1e3, "a read at " + inMs(t) + " arrives").label(answered / 1e3, t / 1e3, "A3 answers");
-}
-
 // %%
+Run<Node<?>> withLaggingFollower(Duration lag) {
+    var slowLink = new Fault.Lag(ms(0), seconds(1), List.of(0), List.of(2), lag);
+    return shops(() -> new Replica(4, 3), () -> new Replica(4, -3))
+            .fault(slowLink).run();
+}
 var lagging = withLaggingFollower(ms(25));
 followerRead(lagging)
 
@@ -1037,14 +807,7 @@ followerRead(lagging)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: two reads reach group B while Bob's purchase is undecided there
-chart("A read at 30 must wait for the outcome, although t_paxos is already 40")
-        .subtitle("group B, drawn by hand; Bob's purchase is prepared at timestamp 15").x("true time (ms)").y("timestamp (ms)")
-        .band("the read at 30 waits", new double[] {52, 70}, new double[] {0, 0}, new double[] {80, 80})
-        .steps("t_paxos", new double[] {15, 47, 70, 85}, new double[] {15, 40, 69, 69})
-        .steps("safe time", new double[] {15, 70, 85}, new double[] {14.9, 69, 69})
-        .label(47, 40, "an unrelated sale").label(70, 69, "the outcome is applied")
-        .label(52, 30, "a read at 30 arrives").label(70, 30, "B answers: 4 bulbs")
-        .label(30, 14, "a read at 14 need not wait: 5 bulbs")
+readsWhileUndecided()
 
 // %% [markdown]
 // An unrelated sale raises t_paxos to 40. Yet if B answered the read at 30 then, it would return 5 bulbs while A returns 4 lamps: half a
@@ -1098,49 +861,45 @@ purchase(whole).rows("Bob", "shopA", "shopB", "audit")
 // the time is now in [1000, 1002], and ε is 1 ms. Until the next poll, the machine has only its own quartz clock, which *drifts*. Spanner
 // assumes that it gains or loses at most 200 µs a second, and moves both ends of the interval outwards at that rate. After 30 seconds
 // that adds 6 ms. So ε is a sawtooth from 1 to 7 ms, and 4 ms on average.
+//
+// Here are a time master and a machine, `Watch`, that polls it and computes its interval.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: a time master, and a machine that polls it and computes its interval
+// %%
 class TimeMaster extends Node<Object> {
-    @Override protected void receive(NodeId from, Object ask) { send(from, now().toNanos() / 1e6); }
+    @Override protected void receive(NodeId from, Object ask) {
+        send(from, now().toNanos() / 1e6);
+    }
 }
 class Watch extends Node<Object> {
-    double asked, heard, roundTrip, said;              // in ms; said is the master's time
+    double asked, heard, roundTrip, said;          // in ms; said is the master's time
     double own() { return now().toNanos() / 1e6; }
     double earliest() { return said + (own() - heard) * (1 - 200e-6); }
     double latest() { return said + roundTrip + (own() - heard) * (1 + 200e-6); }
 
     @Override protected void start() { receive(id(), "poll"); }
     @Override protected void receive(NodeId from, Object msg) {
-        if (msg instanceof Double time) { said = time; heard = own(); roundTrip = heard - asked; return; }
-        asked = own();
-        send(members().getFirst(), "what time is it?");
-        after(seconds(30), "poll");
+        if (msg instanceof Double time) {
+            said = time;
+            heard = own();
+            roundTrip = heard - asked;
+        } else {
+            asked = own();
+            send(members().getFirst(), "what time is it?");
+            after(seconds(30), "poll");
+        }
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helper: sawtooth(gain) draws the interval of a clock that gains so much a second
-Chart sawtooth(int gain) {
-    var run = cluster(1, TimeMaster::new).with(1, Watch::new).latency(constant(ms(1))).fault(new Fault.ClockDrift(ms(0), 1, gain / 1e6))
-            .probe("earliest", ms(500), nodes -> ((Watch) nodes.get(1)).earliest())
-            .probe("latest", ms(500), nodes -> ((Watch) nodes.get(1)).latest()).run(seconds(120));
-    double[] at = Arrays.stream(run.series("latest").times()).skip(1).mapToDouble(t -> t / 1e9).toArray();
-    double[] low = run.series("earliest").values(), high = run.series("latest").values();
-    double[] half = IntStream.rangeClosed(1, at.length).mapToDouble(i -> (high[i] - low[i]) / 2).toArray();
-    double[] truth = IntStream.rangeClosed(1, at.length).mapToDouble(i -> 1_000 * at[i - 1] - (high[i] + low[i]) / 2).toArray();
-    boolean inside = IntStream.range(0, at.length).allMatch(i -> Math.abs(truth[i]) < half[i]);
-    var range = Arrays.stream(half).summaryStatistics();
-    return chart("Between polls, ε grows from %.0f to %.0f ms, and the true time %s the interval"
-            .formatted(range.getMin(), range.getMax(), inside ? "stays inside" : "leaves"))
-            .subtitle("one poll every 30 s; 1 ms each way; the clock gains " + gain + " µs a second, and we allow for 200")
-            .x("time (s)").y("offset from the interval's midpoint (ms)").xFrom(0).xTo(120)
-            .band("earliest to latest", at, Arrays.stream(half).map(e -> -e).toArray(), half).line("true time", at, truth);
-}
-
 // %%
+Run<?> drifting(int gain) {
+    return cluster(1, TimeMaster::new).with(1, Watch::new).latency(constant(ms(1)))
+            .fault(new Fault.ClockDrift(ms(0), 1, gain / 1e6))
+            .probe("earliest", ms(500), nodes -> ((Watch) nodes.get(1)).earliest())
+            .probe("latest", ms(500), nodes -> ((Watch) nodes.get(1)).latest())
+            .run(seconds(120));
+}
 knob("the clock gains (µs a second)", List.of(0, 50, 100, 150, 200, 250, 300, 350),
-        gain -> sawtooth(gain)).at(150)
+        gain -> sawtooth(drifting(gain), gain)).at(150)
 
 // %% [markdown]
 // The band is the machine's interval, and 0 is its midpoint: the machine's best guess of the time. The dashed line shows how far the true
@@ -1275,17 +1034,16 @@ knob("the clock gains (µs a second)", List.of(0, 50, 100, 150, 200, 250, 300, 3
 // (§4.2.1). Yet in its table 3, a write to one replica takes 9.4 ms with commit wait disabled and 14.4 ms with it, and the authors
 // conclude that the wait is about 5 ms and Paxos about 9 ms. Let's give our class a Paxos round of 9.4 ms and vary ε.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: the paper's figure, and how many ms our leader needs for a commit
-double table3 = 14.4;                                  // one replica, with commit wait
-double commitTime(int epsilonMs, double paxosMs) {
-    Supplier<Replica> replica = () -> new Replica(epsilonMs, 0);
-    var steps = Steps.of(shops(replica, replica).latency(constant(micros(Math.round(500 * paxosMs)))).run(), 0);
+// %%
+double commitTime(int epsilonMs, double paxosMs) {             // at the leader, in ms
+    var run = shops(() -> new Replica(epsilonMs, 0), () -> new Replica(epsilonMs, 0))
+            .latency(constant(micros(Math.round(500 * paxosMs)))).run();
+    var steps = Moments.of(run, 0);                              // A1's, in µs
     return (steps.replied() - steps.chosen()) / 1000.0;
 }
 
 // %%
-double paxos = 9.4;                                            // ms
+double paxos = 9.4, table3 = 14.4;                             // ms
 double[] epsilons = IntStream.rangeClosed(0, 9).asDoubleStream().toArray();
 chart("Which ε would explain the 14.4 ms of table 3?").yFrom(0)
         .subtitle("a Paxos round of " + paxos + " ms").x("ε (ms)").y("commit (ms)")
@@ -1315,23 +1073,6 @@ chart("Which ε would explain the 14.4 ms of table 3?").yFrom(0)
 // has no two-phase commit, so we use the library's `TrueTimeLeader`, a solution to the exercise. `IgnoresPrepared` is the same without
 // t_TM. The library simplifies one step: the client contacts only the coordinator, which asks the participants to prepare.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: Bob buys in both shops at once, while an audit reads both at its latest time
-Cluster<Node<?>> audited(Supplier<GroupLeader> shop, Duration outcomeDelay) {
-    return cluster(2, shop).client("Bob", bob -> {
-        bob.pause(ms(10));
-        bob.call(bob.node(0), new Commit("purchase", 1), seconds(1));
-    }).client("audit", audit -> {
-        audit.pause(ms(25));
-        long latest = audit.now().toNanos() / 1_000;   // these clocks are 0 to 8 ms fast
-        for (int i : List.of(0, 1)) audit.call(audit.node(i), new ReadAt(latest), seconds(1));
-    }).names("shopA", "shopB").latency(constant(ms(1))).skew(ms(8))
-            .fault(new Fault.Lag(ms(12), seconds(1), List.of(0), List.of(1), outcomeDelay));
-}
-boolean isHalf(Run<Node<?>> run) {
-    return run.events().stream().filter(e -> e.kind() == Kind.SEND && e.payload().matches("Found.*purchase.*")).count() == 1;
-}
-
 // %%
 class IgnoresPrepared extends TrueTimeLeader {
     @Override protected boolean isSafe(long at) { return earliest() > at; }
@@ -1344,7 +1085,8 @@ System.out.println("Audits that find half a purchase: " + halves(IgnoresPrepared
 
 // %% tags=["check"]
 {
-    assert card(naive) == 17_000 && bob(naive).stamp == 14_000 && !hasCard(naive) : stamps(naive);
+    var naive = naiveShops();
+    assert card(naive) == 17_000 && payment(naive) == 14_000 && !hasCard(naive) : stamps(naive);
     var sends = naive.events().stream().filter(e -> e.kind() == Kind.SEND).toList();
     for (Event e : sends.subList(1, 4)) assert hasCard(naive.delaying(e.seq(), ms(5))) : e;
     assert sends.get(2).type().equals("PhoneCall") && oneSale.sent("Committed") == 1 && oneSale.sent("Apply") == 2 : sends;
@@ -1356,32 +1098,33 @@ System.out.println("Audits that find half a purchase: " + halves(IgnoresPrepared
         var run = shops(() -> new Replica(4, first), () -> new Replica(4, second)).latency(constant(micros(100))).run();
         assert inOrder(run) && hasCard(run) : a + " and " + b;
     }
-    Steps steps = Steps.of(waiting, 0);
+    Moments steps = Moments.of(waiting, 0);
     assert steps.chosen() == 11_000 && steps.interval(11_000).equals("[10, 18]") && card(waiting) == 18_000 : stamps(waiting);
-    assert steps.replied() == 19_001 && inMs(bob(waiting).stamp).equals("23") && hasCard(waiting) : steps;
-    assert Math.round(1e6 / (steps.replied() - steps.chosen())) == 125 && Steps.when(waiting, 6, Kind.DELIVER, "Committed") == 20_001;
+    assert steps.replied() == 19_001 && inMs(payment(waiting)).equals("23") && hasCard(waiting) : steps;
+    assert Math.round(1e6 / (steps.replied() - steps.chosen())) == 125 && Moments.when(waiting, 6, Kind.DELIVER, "Committed") == 20_001;
     for (int oneWay = 1; oneWay <= 10; oneWay++) {
         var run = withFollowersAway(oneWay);
-        Steps far = Steps.of(run, 0);
+        Moments far = Moments.of(run, 0);
         assert far.replied() - far.chosen() == Math.max(8_001, 2_000 * oneWay) && overlap(run).text().contains("replies") : oneWay;
     }
     var outside = shops(() -> new Replica(4, 8), () -> new Replica(4, -8)).run();
     assert !inOrder(outside) && !hasCard(outside) : "clocks outside their intervals";
     assert inOrder(shops(() -> new Replica(40, 8), () -> new Replica(40, -8)).run()) : "a large, honest ε";
-    assert sawtooth(150).text().contains("from 1 to 7 ms, and the true time stays inside") && sawtooth(250).text().contains("leaves");
+    assert sawtooth(drifting(150), 150).text().contains("from 1 to 7 ms, and the true time stays inside");
+    assert sawtooth(drifting(250), 250).text().contains("leaves");
 
-    assert hasCard(lagging) && Steps.when(lagging, 2, Kind.DELIVER, "ReadAt") < Steps.when(lagging, 2, Kind.DELIVER, "Append") : "lag";
-    assert Steps.when(lagging, 2, Kind.SEND, "Found") > Steps.when(lagging, 2, Kind.DELIVER, "Apply") && lagging.sent("Advance") == 1;
-    assert card(repaired) == 18_000 && inMs(bob(repaired).stamp).equals("23") && hasCard(repaired) : stamps(repaired);
-    assert Steps.when(repaired, 0, Kind.SEND, "Committed") == 19_000 && Steps.when(repaired, 3, Kind.DELIVER, "Commit") == 22_000;
+    assert hasCard(lagging) && Moments.when(lagging, 2, Kind.DELIVER, "ReadAt") < Moments.when(lagging, 2, Kind.DELIVER, "Append") : "lag";
+    assert Moments.when(lagging, 2, Kind.SEND, "Found") > Moments.when(lagging, 2, Kind.DELIVER, "Apply") && lagging.sent("Advance") == 1;
+    assert card(repaired) == 18_000 && inMs(payment(repaired)).equals("23") && hasCard(repaired) : stamps(repaired);
+    assert Moments.when(repaired, 0, Kind.SEND, "Committed") == 19_000 && Moments.when(repaired, 3, Kind.DELIVER, "Commit") == 22_000;
     assert !inOrder(twoShops(() -> new Shop(8, 8), () -> new Shop(-8, 8)).latency(constant(ms(1))).run()) : "errors beyond ε";
     var held = lateEntries(Follower::new, ms(20));
     assert findsCard(held) && timeAt(held, "follower", Kind.SEND, "Found").equals(ms(51)) : "the read waits for the no-op";
-    assert steps.interval(19_001).equals("[18, 26]") && Steps.of(waiting, 3).interval(22_001).equals("[15, 23]") : "the marks";
+    assert steps.interval(19_001).equals("[18, 26]") && Moments.of(waiting, 3).interval(22_001).equals("[15, 23]") : "the marks";
     assert steps.interval(13_000).equals("[12, 20]") && steps.earliest(18_000) == 17_000 && steps.earliest(21_000) == 20_000 : "the table";
     var audit = audited(IgnoresPrepared::new, ms(20)).seed(7).run();
-    assert isHalf(audit) && Steps.when(audit, 1, Kind.SEND, "Found") < Steps.when(audit, 1, Kind.DELIVER, "Committed") : "the audit";
-    assert inMs(((Replica) lagging.nodes().get(2)).safeTime).equals("40") && inMs(bob(lagging).stamp).equals("23") : "the no-op";
+    assert isHalf(audit) && Moments.when(audit, 1, Kind.SEND, "Found") < Moments.when(audit, 1, Kind.DELIVER, "Committed") : "the audit";
+    assert inMs(((Replica) lagging.nodes().get(2)).safeTime).equals("40") && inMs(payment(lagging)).equals("23") : "the no-op";
     assert halves(IgnoresPrepared::new) > 0 && halves(TrueTimeLeader::new) == 0 : "t_TM";
 
     assert commitTime(4, 9.4) == 9.4 && commitTime(7, 9.4) < 14.4 && commitTime(8, 9.4) > 14.4 && commitTime(4, 30) == 30 : "overlap";
@@ -1392,21 +1135,21 @@ System.out.println("Audits that find half a purchase: " + halves(IgnoresPrepared
     for (long at : List.of(0L, 12_000L, 500_000L)) {
         var run = oneShop(() -> new Replica(4, 0)).client("Bob", bob -> bob.call(bob.node(2), new ReadAt(at), seconds(1)))
                 .latency(constant(ms(1))).run();
-        assert Steps.when(run, 0, Kind.SEND, "Committed") == 19_001 : "a read at " + at + " must not delay a writer";
-        assert run.sent("Found") == 1 && Steps.when(run, 2, Kind.SEND, "Found") > at : "only the reader waits";
+        assert Moments.when(run, 0, Kind.SEND, "Committed") == 19_001 : "a read at " + at + " must not delay a writer";
+        assert run.sent("Found") == 1 && Moments.when(run, 2, Kind.SEND, "Found") > at : "only the reader waits";
     }
 }
 
 // %% tags=["check"] without="RULE 1"
 {
     var counted = shops(() -> new Replica(4, 3), () -> new Replica(4, -3)).run();
-    assert card(counted) == 1 && bob(counted).stamp == 1 && intervals(counted).text().contains("timestamp 0.001 ") : stamps(counted);
+    assert card(counted) == 1 && payment(counted) == 1 && intervals(counted).text().contains("timestamp 0.001 ") : stamps(counted);
 }
 
 // %% tags=["check"] without="RULE 2"
 {
     var hasty = shops(() -> new Replica(4, 3), () -> new Replica(4, -3)).run();
-    assert card(hasty) == 18_000 && bob(hasty).stamp == 17_000 && !intervals(hasty).svg().isEmpty() : stamps(hasty);
+    assert card(hasty) == 18_000 && payment(hasty) == 17_000 && !intervals(hasty).svg().isEmpty() : stamps(hasty);
     assert overlap(hasty).text().contains("replies");
     assert 21.5e9 / (31.2e6 + 32.1e6) > 300 : "reads per commit, from the counts in the paper's table 6";
 }
