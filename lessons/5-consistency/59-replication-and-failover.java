@@ -21,16 +21,7 @@ lesson("59-replication-and-failover", "0.1")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a failover that loses a write
-sketch("No server crashes, yet Ann's write is lost", "Ann", "n1 controller", "n3 n2").subtitle("n1 cannot reach the controller or n2")
-        .icon("Ann", "person")
-        .role("n1", "old primary").role("n2", "new primary").role("n3", "backup")
-        .things("A B").holds("n1", "A B").holds("n2 n3", "A").follow("B")
-        .arrow("Ann", "n1", "write B", "All three servers have write A. Ann now writes B.")
-        .arrow("n1", "n3", "copy B", "n3 stores B, and confirms it.")
-        .arrow("n1", "Ann", "B is safe", "Two servers have B, so n1 acknowledges it.")
-        .arrow("controller", "n2", "promote", "The controller hears nothing from n1, and replaces it.")
-        .arrow("n2", "n3", "only A", "n2 makes n3's data match its own.")
-        .violation("n3", "B is erased")
+lostInFailover()
 
 // %% [markdown]
 // Follow Ann's write B. She sends it to n1, the **primary**, which copies every write to the other two servers, its **backups**. Once a
@@ -73,48 +64,18 @@ interface WriteMessages {
     record Done(String value) {}                                   // to the client
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: Member, a node that knows the others; Ann, who writes A, B, … at the given times; the cluster for one write, and its picture
-class Member extends Node<Object> implements WriteMessages {
-    enum Role { PRIMARY, BACKUP }
-    record NewPrimary(NodeId server) {}                            // from the controller to the client
-    NodeId controller() { return members().get(0); }
-    List<NodeId> servers() { return members().subList(1, 4); }     // n1, n2, n3
-    NodeId client() { return members().get(4); }
-    void toOtherServers(Object msg) { for (NodeId server : servers()) if (!server.equals(id())) send(server, msg); }
-    @Override protected void receive(NodeId from, Object msg) {}
-}
-class Ann extends Member implements ClientNode {
-    record Due(int number) {}
-    final int[] times;
-    NodeId primary = servers().getFirst();
+// %% [markdown]
+// Ann sends a `Write` at each of the given times, first A, then B, and so on. She remembers which of them were acknowledged.
+
+// %%
+class Ann extends LetterWriter implements WriteMessages {
     List<String> acknowledged = new ArrayList<>();
-    Ann(int... times) { this.times = times; }
-    void write(int number) { send(primary, new Write(number < 26 ? "" + (char) ('A' + number) : "W" + number)); }
-    @Override protected void start() {
-        if (size() != 5) throw new IllegalArgumentException("this lesson needs one controller, three servers and Ann");
-        for (int i = 0; i < times.length; i++) if (times[i] == 0) write(i); else after(ms(times[i]), new Due(i));
-    }
+    Ann(int... times) { super(times); }    // in ms
+    @Override protected Object request(String letter) { return new Write(letter); }
     @Override protected void receive(NodeId from, Object msg) {
-        if (msg instanceof Due(int number)) write(number);
         if (msg instanceof Done(String value)) acknowledged.add(value);
-        if (msg instanceof NewPrimary(NodeId server)) primary = server;
+        else super.receive(from, msg);
     }
-}
-Cluster<Node<?>> fiveNodes(Supplier<? extends Member> controller, Supplier<? extends Member> server, int... times) {
-    return cluster(1, controller).with(3, server).with(1, () -> new Ann(times)).names("controller", "n1", "n2", "n3", "Ann");
-}
-Cluster<Node<?>> oneWrite(Supplier<Member> server) {
-    return fiveNodes(Member::new, server, 0).latency(constant(ms(10)));
-}
-Fault slowLink(Duration extra) { return new Fault.Lag(ms(0), ms(40), List.of(1), List.of(3), extra); }
-SpaceTime drawWrite(Run<Node<?>> run) {
-    var picture = run.spaceTime().simple().rows("Ann", "n1", "n2", "n3").withoutFields().subtitle("n1 is the primary");
-    if (run.sent("Done") == 0) return picture.title("Ann is promised nothing");
-    var done = run.events().stream().filter(e -> e.type().equals("Done")).toList();        // sent, and perhaps delivered
-    if (run.sent("Have") == 0) return picture.title("The write is acknowledged, but no backup has it")
-            .violation(done.getLast().seq(), "only n1 has it");
-    return picture.title("Write A is acknowledged, and a backup has it").follow("A").mark(done.getFirst().seq(), "n1 acknowledges");
 }
 
 // %% [markdown]
@@ -123,7 +84,7 @@ SpaceTime drawWrite(Run<Node<?>> run) {
 // acknowledges the write as soon as a backup has it.
 
 // %%
-class LogServer extends Member {           // a Node that knows the other nodes
+class LogServer extends Member implements WriteMessages {  // a Member knows the others
     Role role = id().index() == 1 ? Role.PRIMARY : Role.BACKUP;    // n1 is the primary
     int epoch = 1;                         // the highest that I have seen
     List<String> log = new ArrayList<>();  // the writes, in order
@@ -147,6 +108,9 @@ class LogServer extends Member {           // a Node that knows the other nodes
 }
 
 // %%
+Cluster<Node<?>> oneWrite(Supplier<Member> server) {   // with an idle controller
+    return fiveNodes(Member::new, server, () -> new Ann(0)).latency(constant(ms(10)));
+}
 // Ann sends one write; messages from n1 to n3 take 7 ms longer than the others
 drawWrite(oneWrite(LogServer::new).fault(slowLink(ms(7))).run())
 
@@ -238,20 +202,22 @@ class Replica extends LogServer implements FailoverMessages {
     void refuse(NodeId sender) { send(sender, new Refused(epoch)); }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: BaseController, which calls failOver() once when the heartbeats stop; the cluster; a picture of the servers' roles
+// %% [markdown]
+// Why can't a backup simply promote itself? Because it cannot tell a dead primary from a broken link, so we could end up with two
+// primaries. So a single node chooses the primary, and here that is the controller. The simplest one waits until the primary's heartbeats
+// stop, and then promotes the next server. `BaseController` does the waiting, and `Hasty` the choosing.
+
+// %%
 abstract class BaseController extends Member implements FailoverMessages {
     int timeout;                           // in ms
     boolean suspects;                      // that n1 is dead
 
     BaseController(int timeout) { this.timeout = timeout; }
-
     abstract void failOver();
 
     @Override protected void start() { after(ms(timeout), new Timeout()); }
-
     @Override protected void receive(NodeId from, Object msg) {
-        if (msg instanceof Beat && !suspects) start();
+        if (msg instanceof Beat && !suspects) start();     // restarts the timer
         if (msg instanceof Timeout) { suspects = true; failOver(); }
     }
     void promote(NodeId server, int epoch) {
@@ -259,20 +225,6 @@ abstract class BaseController extends Member implements FailoverMessages {
         send(client(), new NewPrimary(server));
     }
 }
-Cluster<Node<?>> database(Supplier<BaseController> controller, int... times) { return fiveNodes(controller, Replica::new, times); }
-Predicate<Event> fromN2ToN3() { return e -> e.kind() == Kind.DELIVER && e.from().name().equals("n2") && e.to().name().equals("n3"); }
-StateTimeline drawRoles(Run<Node<?>> run) {
-    var picture = run.timeline().states("{role} in epoch {epoch}").tone("work", "PRIMARY").tone("down", "BACKUP")
-            .messages(e -> e.kind() == Kind.DELIVER && List.of("Promote", "Ship").contains(e.type()) ? e.type() : "")
-            .rows("controller", "n1", "n2", "n3").subtitle("Ann, heartbeats, replies and lost messages are left out");
-    if (run.events().stream().noneMatch(fromN2ToN3())) return picture.title("Who is the primary, and in which epoch?");
-    return picture.title("n1 falls silent, and n2 takes over in epoch 2").mark(fromN2ToN3(), "n3 learns of epoch 2");
-}
-
-// %% [markdown]
-// Why can't a backup simply promote itself? Because it cannot tell a dead primary from a broken link, so we could end up with two
-// primaries. So a single node chooses the primary, and here that is the controller. The simplest one waits until the primary's heartbeats
-// stop, and then promotes the next server.
 
 // %%
 class Hasty extends BaseController {       // calls failOver after timeout ms of silence
@@ -281,6 +233,9 @@ class Hasty extends BaseController {       // calls failOver after timeout ms of
 }
 
 // %%
+Cluster<Node<?>> database(Supplier<BaseController> controller, int... times) {
+    return fiveNodes(controller, Replica::new, () -> new Ann(times));
+}
 var usual = database(() -> new Hasty(300), 0, 450)     // Ann writes at 0 and 450 ms
         .latency(constant(ms(10))).crash(1, ms(70)).run(ms(600));
 drawRoles(usual)
@@ -359,40 +314,20 @@ grade("59-failover", MyController.class)
 // server and a broken link all look the same from outside.
 //
 // Let's see how `Hasty` copes with a broken link. This time n1 stays alive, and can still reach Ann and n3, but neither the controller nor
-// n2. Ann writes A early on, and B just before the controller times out.
+// n2. Ann writes A early on, and B just before the controller times out. A write is *lost* if it was acknowledged, but the
+// newest primary lacks it.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: the acknowledged writes that the newest primary lacks, and a picture of the time around the controller's timeout
+// %%
 List<String> lost(List<Node<?>> nodes) {
     Replica newest = null;
     for (var node : nodes) {
-        if (node instanceof Replica r && r.role == Replica.Role.PRIMARY && (newest == null || r.epoch > newest.epoch)) newest = r;
+        if (node instanceof Replica r && r.role == Replica.Role.PRIMARY
+                && (newest == null || r.epoch > newest.epoch)) newest = r;
     }
-    var missing = new ArrayList<String>();
-    if (newest != null && nodes.getLast() instanceof Ann ann) { missing.addAll(ann.acknowledged); missing.removeAll(newest.log); }
+    if (newest == null || !(nodes.getLast() instanceof Ann ann)) return List.of();
+    var missing = new ArrayList<>(ann.acknowledged);
+    missing.removeAll(newest.log);
     return missing;
-}
-String inWords(MessageText message) {
-    return switch (message.type()) {
-        case "Write", "Done" -> message.type() + " " + message.text("value");
-        case "Ship" -> "Ship " + message.list("log");
-        case "Fenced" -> "Fenced, length " + message.text("end");
-        case "Have" -> message.number("epoch") == 1 ? "Have" : "";     // an empty label leaves the arrow out
-        case "Beat", "NewPrimary" -> "";
-        default -> message.type();
-    };
-}
-StateTimeline drawFailover(Run<Node<?>> run) {
-    int timeout = ((BaseController) run.node(0)).timeout;
-    var missing = lost(run.nodes());
-    var withoutTear = run.spaceTime().without(e -> e.kind() == Kind.CUT).trace();    // a tear would cut off n3 too
-    var picture = StateTimeline.of(withoutTear, List.of()).states("{log}").follow("B").rows("controller", "n2", "n3", "n1", "Ann")
-            .messages(e -> e.kind() == Kind.DELIVER ? inWords(e.message()) : "").between(ms(timeout - 12), ms(timeout + 52))
-            .title(missing.isEmpty() ? "No acknowledged write is lost"
-                    : "n1 acknowledges " + String.join(" and ", missing) + ", which the new primary lacks")
-            .subtitle("a bar shows a server's log, unless that is empty; n1 cannot reach the controller or n2");
-    if (!missing.isEmpty()) return picture.violation(fromN2ToN3(), "n3's log is erased");
-    return run.sent("Refused") == 0 ? picture : picture.mark(e -> e.type().equals("Refused"), "n3 no longer obeys n1");
 }
 
 // %%
@@ -402,7 +337,8 @@ Run<Node<?>> cutOff(Supplier<BaseController> controller, int... times) {
     return database(controller, times).fault(cut)
             .latency(constant(ms(10))).run(seconds(1));
 }
-drawFailover(cutOff(() -> new Hasty(300), 100, 295))   // A at 100 ms, B at 295 ms
+var unfenced = cutOff(() -> new Hasty(300), 100, 295); // A at 100 ms, B at 295 ms
+drawFailover(unfenced, lost(unfenced.nodes()))
 
 // %% [markdown]
 // Follow n3's log: it has A, then A and B, and a moment later nothing. Both writes are acknowledged and both are lost, but for different
@@ -456,7 +392,7 @@ class Supervisor extends BaseController {
 
 // %%
 var fenced = cutOff(() -> new Supervisor(300), 100, 295);    // fences, then promotes
-drawFailover(fenced)
+drawFailover(fenced, lost(fenced.nodes()))
 
 // %% [markdown]
 // Follow n3 again. This time the fence arrives before B, so n3 refuses n1, and Ann is never told that B is safe. And because n3 reports one
@@ -607,24 +543,7 @@ grade("59-failover", MyController.class)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a failover that loses a write, on the library's servers
-Run<Node<?>> carelessFailover() {
-    class Careless extends Controller {
-        @Override protected void alive(NodeId server) {}
-        @Override protected void look() { if (now().equals(ms(400))) promote(servers().get(1), 2); }
-        @Override protected void fenced(NodeId server, int epoch, int end) {}
-    }
-    class Writer extends Node<Object> implements ClientNode {
-        @Override protected void start() { after(ms(10), "A"); after(ms(350), "B"); after(ms(450), "C"); }
-        @Override protected void receive(NodeId from, Object msg) {
-            if (msg instanceof String value) send(members().get(value.equals("C") ? 2 : 1), new Server.Write(value));
-        }
-    }
-    return cluster(1, Careless::new).with(3, Server::new).with(1, Writer::new).names("controller", "n1", "n2", "n3", "Ann")
-            .fault(new Fault.Cut(ms(70), seconds(1), List.of(1), List.of(0, 2), false)).latency(constant(ms(10))).run(ms(500));
-}
-carelessFailover().logs("log").asBlocks().roles("old primary", "successor", "backup").at(ms(500))
-        .title("Ann was told that write B is safe, but the server that took over doesn't have it")
-        .subtitle("each row lists one server's writes by position (offset); no server has crashed")
+acknowledgedAndGone()
 
 // %% [markdown]
 // Discarding B does harm beyond the database, since what B created may be in an email or another store by now. In 2012, GitHub promoted a
@@ -660,29 +579,6 @@ System.out.println("Of " + runs + " runs, " + hasty + " lose an acknowledged wri
 // Let the model checker test the argument of section 5. It tries every order of the messages of one write and one failover, with the
 // timeout firing at any moment.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: the cards and labels of a counterexample; Skipping, a Supervisor that leaves out step 3 or step 4
-ClusterView labelled(ClusterView view) {
-    return view.tiers("controller", "n2 n3", "n1 Ann").role("Ann", "client").colour("role").badge("epoch {epoch}")
-            .log("log").rows().routine("Beat")
-            .label("Write", "write {value}").label("Done", "{value} is done").label("Ship", "ship, epoch {epoch}")
-            .label("Have", "have {length}").label("Fence", "fence {epoch}").label("Fenced", "fenced, end {end}")
-            .label("Promote", "promote").label("NewPrimary", "use {server}");
-}
-class Skipping extends Supervisor {
-    final int step;
-    Skipping(int step) {
-        super(300);
-        if (step != 3 && step != 4) throw new IllegalArgumentException("only step 3 or step 4 can be left out");
-        this.step = step;
-    }
-    @Override protected void receive(NodeId from, Object msg) {
-        if (!(msg instanceof Fenced)) { super.receive(from, msg); return; }
-        if (++replies == 1) best = from;
-        if (replies == (step == 3 ? 1 : 2)) promote(best, 2);
-    }
-}
-
 // %%
 Exploration<Node<?>> search(Supplier<BaseController> controller) {
     return explore(1, controller).with(3, Replica::new).with(1, () -> new Ann(0))
@@ -697,8 +593,26 @@ everyOrder.verdict(view -> labelled(view))             // the result, with our l
 // Now break one thing at a time, and guess what will go wrong before you run the search again.
 //
 // - Comment out rule 1 in `LogServer` or rule 2 in `Replica`, and run that class's cell.
-// - Use `new Skipping(3)`, a controller that does not wait for the second reply, or `new Skipping(4)`, which does not compare the logs.
-//
+// - Run the next cell. Then use `new Skipping(3)`, a controller that does not wait for the second reply, or `new Skipping(4)`, which does
+//   not compare the logs.
+
+// %%
+class Skipping extends Supervisor {        // leaves out step 3 or step 4
+    final int step;
+    Skipping(int step) {
+        super(300);
+        if (step != 3 && step != 4)
+            throw new IllegalArgumentException("only step 3 or step 4 can be left out");
+        this.step = step;
+    }
+    @Override protected void receive(NodeId from, Object msg) {
+        if (!(msg instanceof Fenced)) { super.receive(from, msg); return; }
+        if (++replies == 1) best = from;   // whichever backup answers first
+        if (replies == (step == 3 ? 1 : 2)) promote(best, 2);
+    }
+}
+
+// %% [markdown]
 // <details><summary>What goes wrong</summary>
 //
 // - **Rule 1.** This is asynchronous replication. n1 acknowledges a write that neither backup has, and the fence then keeps it from
@@ -745,16 +659,7 @@ twice.timeline().states("{primary?primary:backup} {followed?in} epoch {epoch}").
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a lease, a pause and a fencing token
-Timeline.of("The lease does not stop n1's late write; the epoch does",
-        "a sketch; n1 checks its lease at 1 s, the lease expires at 10 s, and n1 wakes up at 15 s", List.of(
-        new Timeline.Bar("lease", "n1 may act as primary", 0, 100, "0 s", "10 s", false),
-        new Timeline.Bar("n1", "lease ok", 10, 20, "1 s", "", false),
-        new Timeline.Bar("n1", "paused for 14 seconds", 21, 149, "", "", false),
-        new Timeline.Bar("n1", "sends B, epoch 1", 150, 160, "15 s", "", true),
-        new Timeline.Bar("n2", "primary of epoch 2", 120, 180, "12 s", "", false),
-        new Timeline.Bar("n3", "in epoch 1", 0, 109, "0 s", "", false),
-        new Timeline.Bar("n3", "fenced: in epoch 2", 110, 181, "11 s", "", false),
-        new Timeline.Bar("n3", "rejects B: 1 < 2", 161, 180, "", "", false))).key("a state, or a step")
+leaseAndPause()
 
 // %% [markdown]
 // n1 wakes up and sends B, although its lease has expired. A delayed message or a slow clock has the same effect. That is why the check
@@ -797,40 +702,18 @@ predict(question, "", "never", "about 10 times", "a few hundred times")
 //
 // <!-- reveal -->
 
-// %% jupyter={"source_hidden": true}
-// Helpers: needless(timeout), failovers per hour when no server fails; outage(timeout), the ms without writes after a crash; their charts
-double needless(int timeout) {                                              // estimated from four runs of a minute
-    return 15 * Arrays.stream(cluster(1, () -> new Watchman(ms(timeout))).with(3, Server::new).latency(exponential(ms(1), ms(30)))
-            .withoutFields().until(seconds(60)).seeds(1, 4).measure("n", run -> ((Watchman) run.node(0)).changes()).values("n")).sum();
-}
-double outage(int timeout) {                                                // n1 crashes at 75 ms; Ann writes every 10 ms
-    int[] times = IntStream.range(8, timeout / 10 + 20).map(i -> 10 * i).toArray();
-    return database(() -> new Supervisor(timeout), times).latency(constant(ms(4))).crash(1, ms(75)).withoutFields().until(ms(timeout + 250))
-            .seeds(1, 1).timeUntil(ms(75), nodes -> nodes.getLast() instanceof Ann ann && !ann.acknowledged.isEmpty())[0];
-}
-Chart byTimeout(String title, String subtitle, String y, IntToDoubleFunction measure, int... timeouts) {
-    double[] xs = Arrays.stream(timeouts).sorted().asDoubleStream().toArray();
-    return chart(title).subtitle(subtitle).x("timeout (ms)").y(y).yFrom(0)
-            .line(y, xs, Arrays.stream(xs).map(x -> measure.applyAsDouble((int) x)).toArray());
-}
-Chart needlessChart(int... timeouts) {
-    return byTimeout("How often is a healthy primary replaced?", "no server fails; estimated from four minutes per timeout",
-            "needless failovers per hour", timeout -> needless(timeout), timeouts);
-}
-Chart outageChart(int... timeouts) {
-    boolean isHasty = Arrays.stream(timeouts).anyMatch(timeout -> timeout <= 50 + 4);     // a heartbeat's period and its delay
-    return byTimeout("How long does Ann wait after a real crash?", "n1 crashes halfway between two heartbeats; messages take 4 ms"
-                    + (isHasty ? "; the shortest timeout may replace n1 before it crashes" : ""),
-            "time without writes (ms)", timeout -> outage(timeout), timeouts);
-}
-
 // %%
-needlessChart(100, 125, 150, 200, 300)              // timeouts in ms
+double needless(int timeout) {         // failovers per hour, from four runs of a minute
+    return 15 * cluster(1, () -> new Watchman(ms(timeout))).with(3, Server::new)
+            .latency(exponential(ms(1), ms(30))).withoutFields().until(seconds(60))
+            .seeds(1, 4).map(run -> ((Watchman) run.node(0)).changes())
+            .stream().mapToDouble(changes -> changes).sum();
+}
+needlessChart(timeout -> needless(timeout), 100, 125, 150, 200, 300)   // in ms
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from the measurement for 100 ms
-double perHour = needless(100);
-reveal(question, perHour == 0 ? "never" : perHour < 60 ? "about 10 times" : "a few hundred times")
+reveal(question, howOften(needless(100)))
 
 // %% [markdown]
 // With 100 ms, a couple of slow heartbeats are enough to depose a healthy primary. Longer timeouts make that rare, though never impossible:
@@ -843,7 +726,15 @@ reveal(question, perHour == 0 ? "never" : perHour < 60 ? "about 10 times" : "a f
 // So why not choose a very long timeout? We pay for that when n1 really crashes. This chart uses our `Supervisor` and `Replica` again:
 
 // %%
-outageChart(100, 200, 300, 400)                     // timeouts in ms
+double outage(int timeout) {           // ms from the crash to the next acknowledgement
+    // n1 crashes at 75 ms, and Ann writes every 10 ms from 80 ms on
+    int[] times = IntStream.range(8, timeout / 10 + 20).map(i -> 10 * i).toArray();
+    return database(() -> new Supervisor(timeout), times).latency(constant(ms(4)))
+            .crash(1, ms(75)).withoutFields().until(ms(timeout + 250)).seeds(1, 1)
+            .timeUntil(ms(75), nodes -> nodes.getLast() instanceof Ann ann
+                    && !ann.acknowledged.isEmpty())[0];
+}
+outageChart(timeout -> outage(timeout), 100, 200, 300, 400)            // in ms
 
 // %% [markdown]
 // The outage is roughly the timeout, since fencing and promoting take only a few messages. So choose a timeout above the longest silence
@@ -1075,6 +966,7 @@ stores
             .withoutFields().until(ms(500)).seeds(1, 20).count("loss", run -> !lost(run.nodes()).isEmpty()).hits() == 0 : "a pause";
 
     assert availability(1800).matches(".*99.93.* 360.0 minutes.*") && availability(10).matches(".*99.9996.* 2.0 minutes.*") : "a year";
+    double perHour = needless(100);
     assert perHour > 150 && perHour < 900 && needless(300) == 0 : perHour;
     for (int timeout : List.of(100, 400)) assert Math.abs(outage(timeout) - timeout) < 30 : outage(timeout);
 
