@@ -54,19 +54,6 @@ class DualWriter extends WebServer {                   // and then to the index
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: price(store); prices(run), a title that says where the two stores end; stores(run), a picture
-int price(Node<?> store) { return ((Register) store).price; }
-String prices(Run<?> run) {
-    if (run.node(0) == null || run.node(1) == null) return "A store is down at the end of this run";
-    int database = price(run.node(0)), index = price(run.node(1));
-    return database == index ? "Both stores end at " + index : "The database ends at " + database + ", but the index at " + index;
-}
-StateTimeline stores(Run<?> run) {
-    return run.timeline().states("price {price}").message("Put", "set {price}").follow("12", "10")
-            .title(prices(run));
-}
-
 // %% [markdown]
 // Ann sets the price to 10, and Bob to 12. Ann's web server pauses for a few milliseconds, as it might for a garbage collection.
 
@@ -97,38 +84,16 @@ predict(howMany, "", "1", "2", "3", "4")
 //
 // <!-- reveal -->
 
-// %% jupyter={"source_hidden": true}
-// Helpers: endings(search), each order of the writes with the two final prices; ordersTable(search) draws them
-void walk(StateSpace<Node<?>> space, int at, String writes, Map<String, List<Integer>> found) {
-    if (space.steps(at).isEmpty()) found.put(writes, List.of(price(space.state(at).node(0)), price(space.state(at).node(1))));
-    for (var edge : space.steps(at)) {
-        Label step = edge.label();
-        String write = (writes.isEmpty() ? "" : ", ") + step.from() + "→" + step.node();
-        walk(space, edge.to(), step.payload().startsWith("Put") ? writes + write : writes, found);
-    }
-}
-Map<String, List<Integer>> endings(Exploration<Node<?>> search) {
-    var found = new TreeMap<String, List<Integer>>();
-    walk(search.space(), search.space().starts().getFirst(), "", found);
-    return found;
-}
-long differing(Map<String, List<Integer>> endings) { return endings.values().stream().filter(p -> !p.get(0).equals(p.get(1))).count(); }
-Matrix ordersTable(Exploration<Node<?>> search) {
-    var all = endings(search);
-    var table = Matrix.of("The stores end up different in " + differing(all) + " of " + all.size() + " orders", "order of the writes");
-    all.forEach((order, p) -> table.cell(order, "database, index", p.get(0).equals(p.get(1)), p.get(0) + ", " + p.get(1)));
-    return table;
-}
-
 // %%
+int price(Node<?> store) { return ((Register) store).price; }
 var everyOrder = explore(2, Register::new)
         .with(1, () -> new DualWriter(10)).with(1, () -> new DualWriter(12))
         .names("db", "index", "Ann", "Bob");
-ordersTable(everyOrder)
+ordersTable(everyOrder, store -> price(store))
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from that search
-reveal(howMany, String.valueOf(differing(endings(everyOrder))))
+reveal(howMany, String.valueOf(differing(endings(everyOrder, store -> price(store)))))
 
 // %% [markdown]
 // It goes wrong when one server's two writes both fall between the other's. Two of six is a count, not a probability: the race can be rare
@@ -166,16 +131,7 @@ stores(halfDone).rows("database", "Ann", "index")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the path of one change
-sketch("One write, and the index follows the database's log", "web", "database relay index")
-        .role("web", "web server").role("database", "system of record").role("index", "derived data")
-        .holds("database", "log: 10, 12").holds("relay", "done: 1").holds("index", "10, from position 1")
-        .subtitle("a sketch; each node is shown in its state after arrow 1")
-        .arrow("web", "database", "Put 12", "The database appends the change to its log and syncs. That is the commit.")
-        .arrow("database", "web", "Ok", "The web server is finished. It never talks to the index.")
-        .arrow("relay", "database", "Fetch 2", "The relay asks for the first position that has not been acknowledged.")
-        .arrow("database", "relay", "Change 2", "The database returns that entry of its log.")
-        .arrow("relay", "index", "Change 2", "The index saves the price together with its position, unless it has a later one.")
-        .arrow("index", "relay", "Applied 2", "Only now does the relay move on. Without this acknowledgement, it repeats from step 3.")
+pathOfOneChange()
 
 // %% [markdown]
 // ### Why the stores end up equal
@@ -292,15 +248,16 @@ stores(lagging).rows("database", "relay", "index").message("Change", "set {price
 //
 // The model checker tests two claims from our argument in every order, with a retry and a crash that may strike inside a handler.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: the two claims, which are about the nodes that are up
+// %%
 boolean onlyCommitted(State<Node<?>> s) {
     if (!s.isUp(0) || !s.isUp(1)) return true;
     var index = (Index) s.node(1);
-    return index.position == 0 || ((Database) s.node(0)).log.contains(new Change(index.position, index.price));
+    var shown = new Change(index.position, index.price);
+    return index.position == 0 || ((Database) s.node(0)).log.contains(shown);
 }
 boolean hasAllAcknowledged(State<Node<?>> s) {
-    return !s.isUp(1) || !s.isUp(2) || ((Index) s.node(1)).position >= ((Relay) s.node(2)).done;
+    if (!s.isUp(1) || !s.isUp(2)) return true;
+    return ((Index) s.node(1)).position >= ((Relay) s.node(2)).done;
 }
 
 // %%
@@ -367,37 +324,29 @@ class Poller extends Part {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: polling(openFor), in which Ann inserts a row just before Bob does; missed(run), a title; polls(run), a picture
+// %% [markdown]
+// Ann inserts a row just before Bob does, and keeps her transaction open for a while. Which rows does the relay miss?
+
+// %%
 Run<Node<?>> polling(int openFor) {
-    return cluster(1, OutboxTable::new).with(1, Poller::new).names("database", "relay").latency(constant(ms(2)))
-            .client("Ann", c -> c.call(c.node(0), new OutboxTable.Insert(openFor), seconds(1)))
-            .client("Bob", c -> { c.pause(ms(4)); c.call(c.node(0), new OutboxTable.Insert(4), seconds(1)); })
-            .run(ms(openFor / 20 * 20 + 50));
+    return cluster(1, OutboxTable::new).with(1, Poller::new)
+            .names("database", "relay").latency(constant(ms(2)))
+            .client("Ann", c -> {
+                c.call(c.node(0), new OutboxTable.Insert(openFor), seconds(1));
+            }).client("Bob", c -> {
+                c.pause(ms(4));
+                c.call(c.node(0), new OutboxTable.Insert(4), seconds(1));
+            }).run(ms(openFor / 20 * 20 + 50));        // until after a later poll
 }
-String missed(Run<Node<?>> run) {
+SortedSet<Integer> missed(Run<?> run) {                // committed, but not seen
     var rows = new TreeSet<>(((OutboxTable) run.node(0)).visible);
     rows.removeAll(((Poller) run.node(1)).seen);
-    return rows.isEmpty() ? "The relay finds both rows" : "Row " + rows.first() + " is committed, but the relay will never see it";
-}
-StateTimeline polls(Run<Node<?>> run) {
-    var picture = run.timeline().states("has seen row {seen}").rows("Ann", "Bob", "database", "relay")
-            .states("visible rows: {visible}").message("Select", "id > {above}?").message("Rows", "row {ids} | none")
-            .tone("good", "committed").title(missed(run)).subtitle("a row gets its ID at the insert, and becomes visible at the commit");
-    for (Event commit : run.trace().ofKind(Kind.FIRE)) {
-        if (!commit.type().equals("Commit")) continue;
-        String row = "row " + commit.message().text("id"), who = commit.message().text("client");
-        Duration inserted = Duration.ofNanos(run.trace().event(commit.cause()).time()), committed = Duration.ofNanos(commit.time());
-        boolean isMissed = missed(run).toLowerCase().startsWith(row);
-        picture = picture.bar(who, inserted, committed, row + " open").tone("harm", "committed, but")
-                .bar(who, committed, Duration.ofNanos(run.trace().end() + 1), isMissed ? "committed, but never seen" : "committed");
-    }
-    return picture;
+    return rows;
 }
 
 // %%
 knob("Ann's transaction stays open (ms)", List.of(2, 14, 28, 34),
-        openFor -> polls(polling(openFor))).at(28)
+        openFor -> polls(polling(openFor), run -> missed(run))).at(28)
 
 // %% [markdown]
 // Ann inserts first, so her row gets ID 1, but Bob's row 2 commits first. The relay sees row 2, and from then
@@ -565,15 +514,11 @@ class Saga extends Part implements ClientNode {         // books at nodes 0, 1, 
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helper: outcome(run), a title that says what Ann and Bob got
-String outcome(Run<?> run) {
-    List<String> ann = ((Saga) run.node(3)).history;
-    return "Ann: " + (ann.isEmpty() ? "refused" : String.join(" ", ann)) + ". Bob " + (((Saga) run.node(4)).failed ? "is refused" : "flies")
-            + ". Free seats at the end: " + ((Supplies) run.node(0)).free;
-}
-
 // %%
+String outcome(Run<?> run) {                           // a title
+    Saga ann = (Saga) run.node(3), bob = (Saga) run.node(4);
+    return tripInWords(ann.history, bob.failed, ((Supplies) run.node(0)).free);
+}
 int seats = 1, cars = 0, bobIsAway = 4;                // the last in ms; try 20
 var trip = cluster(1, () -> new Supplies(seats)).with(1, () -> new Supplies(1))
         .with(1, () -> new Supplies(cars))
@@ -668,7 +613,7 @@ trip.spaceTime().fields("free").title(outcome(trip))
 // %% tags=["check"]
 {
     assert prices(race).equals("The database ends at 12, but the index at 10") && race.sent("Ok") == 4 && race.lost() == 0 : prices(race);
-    var six = endings(everyOrder);
+    var six = endings(everyOrder, store -> price(store));
     var wrong = six.keySet().stream().filter(order -> !six.get(order).get(0).equals(six.get(order).get(1))).toList();
     assert everyOrder.isExhaustive() && six.size() == 6 : six;
     assert wrong.equals(List.of("Ann→db, Bob→db, Bob→index, Ann→index", "Bob→db, Ann→db, Ann→index, Bob→index")) : wrong;
@@ -684,7 +629,9 @@ trip.spaceTime().fields("free").title(outcome(trip))
     }
     assert intact.isExhaustive() && !intact.hasViolation() : intact;
 
-    for (int openFor : List.of(2, 14, 28, 34)) assert missed(polling(openFor)).startsWith(openFor < 20 ? "The relay" : "Row 1") : openFor;
+    for (int openFor : List.of(2, 14, 28, 34)) {
+        assert missedInWords(missed(polling(openFor))).startsWith(openFor < 20 ? "The relay" : "Row 1") : openFor;
+    }
 
     assert outcome(trip).equals("Ann: T1 T2 C2 C1. Bob is refused. Free seats at the end: 1") : outcome(trip);
     var histories = new TreeSet<String>();
