@@ -14,42 +14,8 @@ import distsys.algo.quicksand.*;
 lesson("55-eventual-consistency", "0.1")
 
 // %% jupyter={"source_hidden": true}
-// Helpers: the messages, Passenger, airline(desk), annAndBob(desk), bars(run), and the opening picture
-record Buy(String booking) {}
-record Reply(String text) {}
-record Report(List<String> bookings) {}
-class Passenger extends Node<Object> implements ClientNode {             // asks one desk, then the other if no reply comes
-    int desk, at;
-    String has;
-    Passenger(int desk, int at) { this.desk = desk; this.at = at; }
-    @Override protected void start() { after(ms(at), "ask"); }
-    @Override protected void receive(NodeId from, Object msg) {
-        if (msg instanceof Reply reply && !"apology".equals(has)) has = reply.text();
-        if (has != null) return;
-        send(members().get(desk++ % 2), new Buy(id().name()));
-        after(ms(120), "ask");
-    }
-}
-int PARIS = 0, TOKYO = 1, ANN = 2;
-Cluster<Node<?>> airline(Supplier<Node<Object>> desk) {
-    return cluster(2, desk).with(1, () -> new Passenger(PARIS, 10)).names("Paris", "Tokyo", "Ann").latency(constant(ms(12)));
-}
-Cluster<Node<?>> annAndBob(Supplier<Node<Object>> desk) {
-    return airline(desk).with(1, () -> new Passenger(TOKYO, 40)).names("Paris", "Tokyo", "Ann", "Bob");
-}
-distsys.see.StateTimeline bars(Run<?> run) {
-    return run.timeline().states("{has} | {sold.size} sold: {sold}").message("Buy", "buy").message("Reply", "{text}")
-            .message("Report", "report").tone("good", "ticket").tone("harm", "2 sold", "sold out", "apology").subtitle("");
-}
-bars(annAndBob(() -> new Node<Object>() {
-    final Set<String> sold = new TreeSet<>();
-    @Override protected void start() { after(ms(100), "report"); }
-    @Override protected void receive(NodeId from, Object msg) {
-        if (msg instanceof Buy buy) send(from, new Reply(sold.isEmpty() && sold.add(buy.booking()) ? "ticket" : "sold out"));
-        else if (msg instanceof Report report) sold.addAll(report.bookings());
-        else send(group().get(1 - id().index()), new Report(List.copyOf(sold)));
-    }
-}).run(ms(190))).rows("Ann", "Paris", "Tokyo", "Bob").between(ms(0), ms(190)).title("The desks agree: they have sold the last seat twice")
+// Drawing: two desks each sell the last seat
+lastSeatSoldTwice()
 
 // %% [markdown]
 // A desk's bar shows the sales that it knows of. Paris sells the seat to Ann. Tokyo has not heard of that, and sells it to Bob. Then the
@@ -127,7 +93,7 @@ Run<?> lostTicket() {
 }
 ruleSwitch(1, () -> lostTicket())
         .check("Ann gets her ticket",
-                run -> "ticket".equals(((Passenger) run.node(ANN)).has))
+                run -> "ticket".equals(((Passenger) run.node(ANN)).has()))
         .show(run -> bars(run).rows("Paris", "Ann", "Tokyo").between(ms(0), ms(195))
                 .title("Ann is the only passenger"))
 
@@ -196,32 +162,25 @@ grade("55-cart", MyCart.class)
 // have the same set. Adding to a set is **commutative**, which means that order does not matter, and idempotent, so duplicates do not
 // matter either.
 //
-// Let's test that on a whole flight. Our helper `flight` has four desks, each of which gets about ten customers a second, for five
-// seconds. The network loses and duplicates messages, and for three seconds it cuts off Paris and Tokyo from the other two desks.
+// Let's test that on a whole flight. The method `flight` sets up four `BusyDesk`s, each of which gets about ten customers a second, for
+// five seconds. The network loses and duplicates messages, and for three seconds it cuts off Paris and Tokyo from the other two desks.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: flight(limit, interval), four busy desks; issued(desks), the true total; totals(flight), a chart
-class BusyDesk extends TicketDesk {
+// %%
+class BusyDesk extends TicketDesk {                  // each customer is a timer
     BusyDesk(int limit, int interval) { super(limit, interval); }
     void await(int customer) { after(random().exponential(ms(100)), customer); }
     @Override protected void start() { super.start(); await(1); }
     @Override protected void receive(NodeId from, Object msg) {
-        if (!(msg instanceof Integer customer)) super.receive(from, msg);
-        else if (now().toSeconds() < 5 && sell(id() + "-" + customer)) await(customer + 1);
+        if (!(msg instanceof Integer n)) super.receive(from, msg);
+        else if (now().toSeconds() < 5 && sell(id() + "-" + n)) await(n + 1);
     }
 }
 Cluster<BusyDesk> flight(int limit, int interval) {
-    return cluster(4, () -> new BusyDesk(limit, interval)).latency(constant(ms(20))).withoutFields();
+    return cluster(4, () -> new BusyDesk(limit, interval))
+            .latency(constant(ms(20))).withoutFields();
 }
-long issued(List<BusyDesk> desks) { return desks.stream().flatMap(desk -> desk.sold.stream()).distinct().count(); }
-Chart totals(Cluster<BusyDesk> flight) {
-    var run = flight.probe("really sold", ms(50), all -> issued(all))
-            .probe("known in Paris", ms(50), all -> all.get(PARIS).sold.size()).run(seconds(6));
-    double[] times = Arrays.stream(run.series("really sold").times()).mapToDouble(t -> t / 1e9).toArray();
-    var drawing = chart(issued(run.nodes()) + " tickets are sold for " + run.node(0).limit + " seats").x("time (s)").y("tickets");
-    for (String name : List.of("really sold", "known in Paris")) drawing.line(name, times, run.series(name).values());
-    double seats = run.node(0).limit;
-    return drawing.paper("seats", new double[] {0, 6}, new double[] {seats, seats}).subtitle("four desks, one flight");
+long issued(List<BusyDesk> desks) {                  // the true total
+    return desks.stream().flatMap(desk -> desk.sold.stream()).distinct().count();
 }
 
 // %%
@@ -229,7 +188,11 @@ int cutAt = 1, healAt = cutAt + 3;                   // in seconds
 var rough = flight(100, 200)                         // seats; ms between reports
         .loss(0.2).duplication(0.2).latency(uniform(ms(5), ms(300)))
         .partition(seconds(cutAt), seconds(healAt), PARIS, TOKYO);
-totals(rough).mark(cutAt, "partition begins").mark(healAt, "partition heals")
+var probed = rough.probe("really sold", ms(50), all -> issued(all))
+        .probe("known in Paris", ms(50), all -> all.get(PARIS).sold.size())
+        .run(seconds(6));
+totals(probed, probed.node(PARIS).limit)
+        .mark(cutAt, "partition begins").mark(healAt, "partition heals")
 
 // %% [markdown]
 // The gap between "really sold" and "known in Paris" is what Paris does not know. The plane is full after about 2.5 s, but Paris still
@@ -281,19 +244,11 @@ class SorryDesk extends TicketDesk {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helper: whoIsSorry(run), a picture of the queues and the apologies
-distsys.see.StateTimeline whoIsSorry(Run<?> run) {
-    return run.timeline().rows("Paris", "Bob", "Tokyo", "Ann").states("{has} | queue: {queue} | {sold.size} sold: {sold}")
-            .messages(e -> e.payload().contains("apology") ? "apology" : "").tone("good", "ticket").tone("harm", "apology")
-            .tone("wait", "queue").between(ms(0), ms(195)).subtitle("the sales and reports are as in the opening, and are not drawn");
-}
-
 // %%
 Run<?> lastSeat() { return annAndBob(() -> new SorryDesk(1, 100)).run(ms(195)); }
 long flying(Run<?> run) {
     return run.nodes().stream()
-            .filter(n -> n instanceof Passenger p && "ticket".equals(p.has)).count();
+            .filter(n -> n instanceof Passenger p && "ticket".equals(p.has())).count();
 }
 ruleSwitch(2, () -> lastSeat()).check("one passenger flies", run -> flying(run) == 1)
         .show(run -> whoIsSorry(run).title("Passengers who fly: " + flying(run)))
@@ -360,28 +315,12 @@ chart("How many passengers are left without a seat?").subtitle("mean of 40 fligh
 // for each ticket beyond the plane's 100 seats. A lower limit means fewer apologies and more empty seats. Suppose that an empty seat
 // costs 100 dollars, and an apology 500. Which limit is cheapest?
 
-// %% jupyter={"source_hidden": true}
-// Helpers: the sales under each limit; costChart(price of an empty seat, price of an apology)
-List<Integer> limits = List.of(65, 70, 75, 80, 85);
-List<double[]> flights = limits.stream().map(limit -> sales(limit, 1_000)).toList();
-double[] costs(int empty, int apology) {
-    return flights.stream().mapToDouble(sold -> Math.round(Arrays.stream(sold)
-            .map(n -> n > 100 ? apology * (n - 100) : empty * (100 - n)).average().orElse(0))).toArray();
-}
-Chart costChart(int empty, int apology) {
-    var total = Arrays.stream(costs(empty, apology)).boxed().toList();
-    String[] names = limits.stream().map(limit -> "stop at " + limit).toArray(String[]::new);
-    return chart("Of these limits, it is cheapest to " + names[total.indexOf(Collections.min(total))])
-            .subtitle("100 seats; one report a second; mean of 40 flights; an apology costs " + apology + " dollars")
-            .y("cost per flight (dollars)")
-            .bars("empty seats", names, costs(empty, 0)).bars("apologies", names, costs(0, apology))
-            .bars("total", names, costs(empty, apology));
-}
-
 // %%
+var flights = new TreeMap<Integer, double[]>();  // tickets sold, by limit
+for (int limit : List.of(65, 70, 75, 80, 85)) flights.put(limit, sales(limit, 1_000));
 int emptySeat = 100;                             // dollars
 knob("an apology costs (dollars)", List.of(100, 500, 2_000, 10_000, 100_000),
-        apology -> costChart(emptySeat, apology)).at(500)
+        apology -> costChart(flights, emptySeat, apology)).at(500)
 
 // %% [markdown]
 // With a low limit the airline pays for empty seats, and with a high one for apologies. The cheapest limit is 80. The desks then sell
@@ -489,24 +428,6 @@ bars(shares).rows("Ann", "Paris", "Bob", "Tokyo").between(ms(0), ms(100))
 var question = "W = 1, R = 1. How often is the old value read?";
 predict(question, "", "never", "about 1 time in 5", "about 2 times in 3")
 
-// %% jupyter={"source_hidden": true}
-// Helpers: the percentage of stale reads, some time after a write, and a chart of it
-double stale(int r, int w, double wait, int delay) {
-    return 100 * cluster(4, () -> new Copies(r, w, ms((long) wait))).latency(exponential(ms(1), ms(delay))).withoutFields()
-            .seeds(1, 1_000).count("stale", run -> run.nodes().getLast().stale()).share();
-}
-Chart staleChart(int delay) {
-    double[] waits = {0, 10, 20, 40};
-    var drawing = chart("How many reads are stale, and for how long?").x("time from completed write to read (ms)").y("stale reads (%)")
-            .subtitle("3 replicas, 1,000 runs per point; random message delays of about " + delay + " ms").yFrom(0);
-    for (int r = 1; r <= 2; r++) for (int w = r; w <= 2; w++) {
-        int reads = r, writes = w;
-        drawing.line("R = " + r + ", W = " + w, waits, Arrays.stream(waits).map(wait -> stale(reads, writes, wait, delay)).toArray());
-    }
-    return drawing;
-}
-String inWords(double percent) { return percent == 0 ? "never" : percent < 43 ? "about 1 time in 5" : "about 2 times in 3"; }
-
 // %%
 int messageDelay = 10;                             // ms, on average
 staleChart(messageDelay)
@@ -606,17 +527,17 @@ reveal(question, inWords(stale(1, 1, 0, 10)))
 {
     assert flying(annAndBob(() -> new TicketDesk(1, 100)).run(ms(190))) == 2 : "the opening";
     assert flying(lostTicket()) == 1 && lostTicket().sent("Buy") == 2 : "the retry";
-    assert flying(lastSeat()) == 1 && ((Passenger) lastSeat().node(3)).has.equals("apology") && lastSeat().sent("Reply") == 4;
+    assert flying(lastSeat()) == 1 && ((Passenger) lastSeat().node(3)).has().equals("apology") && lastSeat().sent("Reply") == 4;
     var refused = annAndBob(() -> new SorryDesk(1, 200)).partition(ms(25), ms(40), ANN).run(ms(300));
-    assert ((Passenger) refused.node(ANN)).has.equals("sold out") && flying(refused) == 0 : "a refusal is a guess";
+    assert ((Passenger) refused.node(ANN)).has().equals("sold out") && flying(refused) == 0 : "a refusal is a guess";
     assert flying(shares) == 1 && ((TicketDesk) shares.node(TOKYO)).sold.isEmpty() : "escrow";
     assert rough.until(seconds(7)).seeds(1, 5).count("converged, oversold", run -> issued(run.nodes()) > 120
             && run.nodes().stream().allMatch(desk -> desk.sold.size() == issued(run.nodes()))).hits() == 5 : "convergence";
     var full = rough.run(ms(2_600));
     assert issued(rough.run(ms(2_300)).nodes()) < 100 && issued(full.nodes()) >= 100 && full.node(PARIS).sold.size() < 100;
     assert excess[0] > 0 && Math.round(excess[2]) == 18 : Arrays.toString(excess);
-    assert costChart(100, 500).text().contains("cheapest to stop at 80") && apologies(flights.get(3)) > 0;
-    assert Math.abs(Arrays.stream(flights.get(3)).average().orElse(0) - 90) < 3 : "tickets at a limit of 80";
+    assert costChart(flights, 100, 500).text().contains("cheapest to stop at 80") && apologies(flights.get(80)) > 0;
+    assert Math.abs(Arrays.stream(flights.get(80)).average().orElse(0) - 90) < 3 : "tickets at a limit of 80";
     var shop = cluster(2, () -> new Shop(ms(1), ms(100))).latency(constant(ms(1))).withoutFields().crash(0, ms(250)).run(ms(400));
     assert Math.abs(shop.node(0).orders() - shop.node(1).orders() - 50) < 3 : "log shipping";
     double atOnce = stale(1, 1, 0, 10), later = stale(1, 1, 40, 10);
@@ -626,7 +547,7 @@ reveal(question, inWords(stale(1, 1, 0, 10)))
 
 // %% tags=["check"] without="RULE 1"
 {
-    assert ((Passenger) lostTicket().node(ANN)).has.equals("sold out") : "without rule 1";
+    assert ((Passenger) lostTicket().node(ANN)).has().equals("sold out") : "without rule 1";
 }
 
 // %% tags=["check"] without="RULE 2"
