@@ -74,14 +74,7 @@ naive.title("Two editors that send positions")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: each person edits a local replica
-sketch("Each replica applies an edit first, and sends it afterwards", "Ann Bob", "laptop phone")
-        .icon("Ann Bob", "person")
-        .subtitle("a server may relay the messages, but it has nothing to decide").role("Ann Bob", "person").role("laptop phone", "replica")
-        .holds("laptop phone", "the whole text")
-        .arrow("Ann", "laptop", "types A", "Ann's replica shows her edit immediately.")
-        .arrow("Bob", "phone", "types D", "So does Bob's, which has not heard of Ann's edit.")
-        .arrow("laptop", "phone", "insert A", "When there is a connection, the edit goes to every other replica.")
-        .arrow("phone", "laptop", "insert D", "The replicas have applied the two edits in opposite orders.")
+localReplicas()
 
 // %% [markdown]
 // One edit *happened before* another if the other's author had already applied it, or if a chain of such steps links them. If neither
@@ -191,69 +184,6 @@ fractions.title("Two editors that send permanent ids")
 // Now add Eve, who only reads. Each person gets a list of keystrokes: `A0` types an A at position 0, and `-0` deletes there. Press
 // **Play**.
 
-// %% jupyter={"source_hidden": true}
-// Helper: a node with an editor that starts from "BC". It notes which edits it has applied, and how many came before their causes
-class Person<M> extends Node<Object> implements ClientNode {
-    record Key() {}
-    record Sent(String name, Object edit, List<String> past) {}
-    Editor<M> editor;
-    List<String> keys;
-    Set<String> applied = new TreeSet<>();
-    String text = "BC";
-    int done, early;
-
-    Person(Function<String, ? extends Editor<M>> make, String... scripts) {
-        editor = make.apply(id().name());
-        Editor<M> ann = id().index() == 0 ? editor : make.apply("Ann");
-        for (int i = 0; i < text.length(); i++) {
-            M edit = ann.insert(i, text.charAt(i));
-            if (ann != editor) editor.receive(edit);
-        }
-        keys = Stream.of(scripts[id().index()].split(" ")).filter(key -> !key.isEmpty()).toList();
-    }
-    @Override protected void start() { if (done < keys.size()) after(ms(10), new Key()); }
-    @SuppressWarnings("unchecked")
-    @Override protected void receive(NodeId from, Object msg) {
-        if (msg instanceof Sent(String name, Object edit, List<String> past)) {
-            if (!applied.containsAll(past) && !applied.contains(name)) early++;
-            applied.add(name);
-            editor.receive((M) copy(edit));
-        } else {
-            press(keys.get(done++));
-            start();
-        }
-        text = editor.text();
-    }
-    void press(String key) {
-        int position = Math.min(Integer.parseInt(key.substring(1)), text.length());
-        boolean deletes = key.startsWith("-");
-        if (deletes && position == text.length()) return;
-        String name = id() + "#" + (id().index() == 0 ? done + 2 : done);      // Ann also typed "BC"
-        M edit = deletes ? editor.delete(position) : editor.insert(position, key.charAt(0));
-        broadcast(new Sent(name, copy(edit), List.copyOf(applied)));
-        applied.add(name);
-    }
-    // The exercise's edits contain a map, and the model checker lets no node share one with a message.
-    Object copy(Object edit) {
-        return switch (edit) {
-            case SharedText.Insert e -> new SharedText.Insert(e.author(), e.seen(), e.id(), e.parent(), e.character());
-            case SharedText.Delete e -> new SharedText.Delete(e.author(), e.seen(), e.target());
-            default -> edit;
-        };
-    }
-}
-
-// %% jupyter={"source_hidden": true}
-// Helpers: people(editor, keystrokes of Ann, of Bob, …) to run or explore; cards(view) shows their texts
-String[] names(int count) { return Arrays.copyOf(new String[] {"Ann", "Bob", "Eve", "Joe"}, count); }
-<M> Exploration<Person<M>> people(Function<String, ? extends Editor<M>> make, String... scripts) {
-    Supplier<Person<M>> person = () -> new Person<M>(make, scripts);
-    return explore(scripts.length, person).names(names(scripts.length));
-}
-ClusterView cards(ClusterView view) {
-    return view.rows("text", "applied").label("Sent character=\"\"", "delete").label("Sent", "insert {edit.character}");
-}
-
 // %%
 var normal = people(ByFraction::new, "A0", "D2", "").cluster().run();
 cards(normal.view()).title("Each edit goes to every other replica")
@@ -269,7 +199,8 @@ cards(normal.view()).title("Each edit goes to every other replica")
 // %%
 boolean agree(List<? extends Person<?>> all) {
     return all.stream().allMatch(p -> all.stream()
-            .allMatch(q -> !p.applied.equals(q.applied) || p.text.equals(q.text)));
+            .filter(q -> q.applied().equals(p.applied()))
+            .allMatch(q -> q.text().equals(p.text())));
 }
 <M> Exploration<Person<M>> race(Function<String, ? extends Editor<M>> editor) {
     return people(editor, "A0", "-0", "E0");
@@ -306,8 +237,7 @@ overFifo.verdict(view -> cards(view))
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from that search and one with two people
-var pair = search(people(Forgetful::new, "A0 -0", "-0 D0").fifo());
-reveal(enough, pair.hasViolation() ? "not even for two" : overFifo.hasViolation() ? "for two people, but not for three" : "yes")
+reveal(enough, enoughFor(search(people(Forgetful::new, "A0 -0", "-0 D0").fifo()), overFifo))
 
 // %% [markdown]
 // Bob and Eve have applied the same two edits, but only Eve still has the `A`. Message 2, the deletion, reached her before message 1, found
@@ -331,20 +261,13 @@ reveal(enough, pair.hasViolation() ? "not even for two" : overFifo.hasViolation(
 // later timestamp from every replica. The first scheme stalls if the leader crashes, the second if any replica does. Surviving a crash
 // takes consensus ([lesson 48](../4-consensus/48-atomic-broadcast.ipynb)).
 
-// %% jupyter={"source_hidden": true}
-// Helper: addRow(table, name, editor) searches under each order of delivery; for causal order, it judges only runs that have kept it
-<M> void addRow(Matrix table, String name, Function<String, ? extends Editor<M>> editor) {
-    var searches = new LinkedHashMap<String, Exploration<Person<M>>>();
-    searches.put("any order", search(race(editor)));
-    searches.put("FIFO", search(race(editor).fifo()));
-    searches.put("causal", race(editor).always("same edits, same text", s -> any(s, p -> p.early > 0) || agree(s.nodes())));
-    searches.forEach((order, found) -> {
-        boolean holds = found.holds("same edits, same text");
-        table.cell(name, order, holds, holds ? "always converges" : found.hasViolation() ? "can diverge" : "not known");
-    });
-}
-
 // %%
+<M> void addRow(Matrix table, String name, Function<String, Editor<M>> editor) {
+    // early() counts edits that came before their causes: such runs are not judged.
+    var causal = race(editor).always("same edits, same text",
+            s -> any(s, p -> p.early() > 0) || agree(s.nodes()));
+    addVerdicts(table, name, search(race(editor)), search(race(editor).fifo()), causal);
+}
 var orders = Matrix.of("Which editor needs which order of delivery?", "editor")
         .subtitle("every run of three people with one edit each");
 addRow(orders, "positions", name -> new ByPosition());
@@ -389,15 +312,12 @@ shopping.title("Two people type a word each")
 //
 // The numbers also grow, by one digit for each character typed in a row. Would a `double` do instead? Move the slider.
 
-// %% jupyter={"source_hidden": true}
-// Helper: the number that the last of these characters gets, when they are typed from left to right
-BigDecimal lastNumber(int typed) {
+// %%
+BigDecimal lastNumber(int typed) {                     // typed from left to right
     var editor = new ByFraction("Ann");
     for (int i = 0; i < typed; i++) editor.insert(i, 'x');
     return editor.characters.lastKey().number();
 }
-
-// %%
 knob("characters typed", 1, 60, n -> "the last number: " + lastNumber(n)
         + "\nas a double:     " + lastNumber(n).doubleValue()).at(54)
 
@@ -433,8 +353,8 @@ var overtaken = people(MyText::new, "x2", "y2 z4", "").cluster()
         .latency(constant(ms(5)))
         .fault(new distsys.run.Fault.Lag(ms(0), ms(15), List.of(0), List.of(2), ms(22)))
         .run(ms(50));
-assert overtaken.nodes().stream().allMatch(p -> p.text.equals("BCyxz"))
-        && overtaken.node(2).early == 1;
+assert overtaken.nodes().stream().allMatch(p -> p.text().equals("BCyxz"))
+        && overtaken.node(2).early() == 1;
 overtaken.timeline().states("{text}").message("Sent", "{edit.character}")
         .between(ms(5), ms(45)).tone("good", "BCyxz")
         .mark(e -> e.time() == ms(25).toNanos(), "Eve holds z back")
@@ -642,9 +562,10 @@ editors("Buy:", MyText::new).cut()
     assert naive.text("Ann").equals("ABDC") && naive.text("Bob").equals("ABCD") : naive;
     assert fractions.reconnect().agree() && fractions.reconnect().text("Ann").equals("ABCD") : fractions;
     assert fractions.text().contains("0.25 Ann") && fractions.text().contains("0.875 Bob") : fractions;
-    assert normal.nodes().stream().allMatch(p -> p.text.equals("ABCD")) : "the normal run";
+    assert normal.nodes().stream().allMatch(p -> p.text().equals("ABCD")) : "the normal run";
+    var pair = search(people(Forgetful::new, "A0 -0", "-0 D0").fifo());
     assert intact.holds(same) && intact.isExhaustive() && overFifo.hasViolation() && pair.holds(same) : intact;
-    assert overFifo.replay(same).nodes().stream().anyMatch(p -> p.early > 0) : "the deletion overtakes";
+    assert overFifo.replay(same).nodes().stream().anyMatch(p -> p.early() > 0) : "the deletion overtakes";
     assert orders.text().split("can diverge", -1).length == 6 && orders.text().split("always converges", -1).length == 5 : orders;
     assert shopping.agree() && shopping.text("Ann").equals("Buy:  meiglgks") : shopping;
     assert lastNumber(53).doubleValue() < 1 && lastNumber(54).doubleValue() == 1 && lastNumber(54).scale() == 54 : "doubles";
