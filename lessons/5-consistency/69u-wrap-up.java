@@ -28,65 +28,6 @@ lesson("69u-wrap-up", "0.1")
 // key holds 1. Then a partition cuts off Asia, and while it lasts, Ann writes 2, Bob reads, and Bob writes 3. What will Ann read after it
 // heals? Here is that story on five stores.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: story(store, isolated), what each request gets, and sideBySide(isolated, r, w), a table of that for five stores
-enum Region { EUROPE, ASIA, AMERICA }
-record Request(int atMs, Region region, Integer value) {}                        // no value: a read
-Object requestFor(Integer value, boolean isDynamo) {
-    if (!isDynamo) return new Ask(0, List.of(value == null ? Step.read("x") : Step.write("x", value)));
-    if (value == null) return new Server.Get(0, "x");
-    return new Server.Put(0, "x", value, value == 1 ? Seen.NONE : Seen.NONE.with("n0", 1));     // later writers have seen only the 1
-}
-class OneRequest extends Node<Object> {
-    final Request it;
-    final boolean isDynamo;
-    String result = "no response";
-    OneRequest(Request it, boolean isDynamo) { this.it = it; this.isDynamo = isDynamo; }
-    void note(Object what) { result = what + " (" + (now().toMillis() - it.atMs()) + " ms)"; }
-    @Override protected void start() { after(ms(it.atMs()), it); }
-    @Override protected void receive(NodeId from, Object msg) {
-        switch (msg) {
-            case Request _ -> send(members().get(it.region().ordinal()), requestFor(it.value(), isDynamo));
-            case Answer answer -> note(it.value() == null ? answer.steps().getFirst().value() : "ok");
-            case Server.GetOk ok -> note(String.join(" and ", ok.versions().stream().map(v -> "" + v.value()).sorted().toList()));
-            default -> note(msg instanceof Server.PutOk ? "ok" : "refused");
-        }
-    }
-}
-List<String> story(Supplier<Node<?>> store, Region isolated) {
-    Region ann = Region.EUROPE, bob = Region.ASIA;
-    var requests = List.of(new Request(0, ann, 1), new Request(200, bob, null),                 // before the cut
-            new Request(400, ann, 2), new Request(600, bob, null), new Request(800, bob, 3),    // during it
-            new Request(1500, ann, null));
-    Cluster<Node<?>> world = cluster(3, store);
-    boolean isDynamo = store.get() instanceof Server;
-    for (Request it : requests) world = world.with(1, () -> new OneRequest(it, isDynamo));
-    int[] region = IntStream.concat(IntStream.range(0, 3), requests.stream().mapToInt(it -> it.region().ordinal())).toArray();
-    Duration far = ms(20), here = ms(0);
-    Duration[][] distances = {{here, far, far}, {far, here, far}, {far, far, here}};
-    int[] cutOff = IntStream.range(0, region.length).filter(node -> region[node] == isolated.ordinal()).toArray();
-    var run = world.latency(constant(ms(1))).distances(distances, region).partition(ms(390), ms(1000), cutOff).run(ms(1700));
-    return run.orThrow().nodesOf(OneRequest.class).stream().skip(1).map(client -> client.result).toList();      // without the first write
-}
-Grid withStore(Grid table, String name, Supplier<Node<?>> store, Region isolated) {
-    List<String> got = story(store, isolated);
-    var cells = new ArrayList<>(got.stream().map(Grid.Cell::of).toList());
-    boolean isStale = got.get(1).startsWith("ok") && got.get(2).startsWith("1");
-    if (isStale) cells.set(2, Grid.Cell.broken(got.get(2) + ": stale", ""));
-    if (isStale && got.get(4).startsWith("3")) cells.set(4, Grid.Cell.broken(got.get(4) + ": her 2 is lost", ""));
-    return table.row(name, cells);
-}
-Grid sideBySide(Region isolated, int r, int w) {
-    var table = Grid.of("What do Ann and Bob get from each store?",
-                    "regions are 20 ms apart; " + isolated + " is cut off during the three middle requests")
-            .heads("store", List.of("before: Bob reads", "Ann writes 2", "Bob reads", "Bob writes 3", "after: Ann reads"));
-    table = withStore(table, "single copy", SingleCopy::new, isolated);
-    table = withStore(table, "quorum (ABD)", () -> new Quorum(3, true), isolated);
-    table = withStore(table, "primary and replicas", () -> new PrimaryBackup(3), isolated);
-    table = withStore(table, "last writer wins", () -> new LastWriter(3), isolated);
-    return withStore(table, "Dynamo", () -> new Server(3, r, w), isolated);
-}
-
 // %%
 var isolated = Region.ASIA;                    // or EUROPE, or AMERICA
 int r = 1, w = 1;                              // Dynamo's R and W, from 1 to 3
