@@ -32,41 +32,9 @@ lesson("25-kafka", "0.1")
 // From second 5 to second 10 the database is slow. To take a job out, a worker briefly needs free space in the queue: the job is recorded
 // as *in progress* before it is deleted.
 
-// %% jupyter={"source_hidden": true}
-// Helper: JobQueue, the queue with its arriving jobs and its ten workers
-class JobQueue extends Node<Object> {
-    record Arrival() {}
-    record Take(int worker) {}
-    record Finished(int worker) {}
-    static final int SLOW_FROM = 5, SLOW_UNTIL = 10;       // in seconds
-    int outside, waiting, working, done;       // outside: no room yet, keeps trying
-
-    boolean isFull() { return waiting + working >= 1_000; }
-
-    @Override protected void start() {
-        after(ms(1), new Arrival());
-        for (int w = 0; w < 10; w++) after(ms(1), new Take(w));
-    }
-    @Override protected void receive(NodeId from, Object msg) {
-        long second = now().toSeconds();
-        int jobTime = second >= SLOW_FROM && second < SLOW_UNTIL ? 50 : 5;
-        switch (msg) {
-            case Arrival _ -> { outside++; after(ms(1), msg); }
-            case Take _ when waiting == 0 || isFull() -> after(ms(20), msg); // retry
-            case Take(int w) -> {
-                waiting--; working++;
-                after(ms(jobTime), new Finished(w));
-            }
-            case Finished(int w) -> { working--; done++; after(ms(1), new Take(w)); }
-            default -> {}
-        }
-        while (outside > 0 && !isFull()) { outside--; waiting++; }
-    }
-}
-
 // %%
 var stuck = cluster(1, JobQueue::new).withoutFields()
-        .probe("done", ms(100), nodes -> nodes.getFirst().done).run(seconds(15));
+        .probe("done", ms(100), nodes -> nodes.getFirst().done()).run(seconds(15));
 var jobs = stuck.series("done");
 chart("Jobs completed since the start").x("time (s)").y("jobs")
         .line("done", Arrays.stream(jobs.times()).mapToDouble(t -> t / 1e9).toArray(),
@@ -126,20 +94,7 @@ chart("Jobs completed since the start").x("time (s)").y("jobs")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the architecture
-sketch("Each group gets every message; within a group, each partition has one reader",
-        "producer", "broker0 broker1", "c1 c2 c3", "coordinator")
-        .icon("c1 c2 c3", "person")
-        .subtitle("a sketch of one topic with two partitions, read by two consumer groups")
-        .role("broker0", "partition 0").role("broker1", "partition 1").role("c1 c2", "billing group").role("c3", "archive group")
-        .holds("producer", "keys a and b").holds("broker0", "b1 b2 b3").holds("broker1", "a1 a2 a3")
-        .holds("c1", "owns 0").holds("c2", "owns 1").holds("c3", "owns 0 and 1").holds("coordinator", "owners, offsets")
-        .arrow("producer", "broker0", "key b", "The producer appends the messages with key b to partition 0.")
-        .arrow("producer", "broker1", "key a", "Those with key a go to partition 1, on another broker.")
-        .arrow("broker0", "c1", "b1–b3", "Billing has two consumers. c1 pulls partition 0.")
-        .arrow("broker1", "c2", "a1–a3", "c2 pulls partition 1.")
-        .arrow("broker0", "c3", "b1–b3", "The archive has one consumer. It pulls the same messages, at its own pace.")
-        .arrow("broker1", "c3", "a1–a3", "It also pulls partition 1.")
-        .arrow("c1", "coordinator", "commit", "Each consumer saves how far it has got (shown for c1).")
+twoGroupsReadOneTopic()
 
 // %% [markdown]
 // Why hand out whole partitions rather than single messages? Two readers of one partition would have to agree on who takes each message,
@@ -279,54 +234,35 @@ class Coordinator extends KafkaNode {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: a producer that sends a1, b1, a2, b2, …; topic(partitions, messages, consumer), a cluster with two consumers; processed(run)
+// %% [markdown]
+// The producer creates a1, b1, a2, b2 and so on, and sends them in one batch per partition; the letter is the key. The method `topic`
+// puts all these nodes into one cluster.
+
+// %%
 class KeyedProducer extends KafkaNode {
     final transient int partitions, count;
-    KeyedProducer(int partitions, int count) { this.partitions = partitions; this.count = count; }
 
+    KeyedProducer(int partitions, int count) {
+        this.partitions = partitions;
+        this.count = count;
+    }
     @Override protected void start() {
         IntStream.range(0, count).mapToObj(i -> (i % 2 == 0 ? "a" : "b") + (i / 2 + 1))
-                .collect(Collectors.groupingBy(message -> message.charAt(0) % partitions))     // the key chooses the partition
-                .forEach((partition, messages) -> send(broker(partition), new Publish(messages)));
+                .collect(Collectors.groupingBy(m -> m.charAt(0) % partitions)) // by key
+                .forEach((p, messages) -> send(broker(p), new Publish(messages)));
     }
     @Override protected void receive(NodeId from, Object msg) {}
 }
 Cluster<Node<?>> topic(int partitions, int messages, Supplier<Member> consumer) {
-    var names = new ArrayList<>(List.of("coordinator", "c1", "c2", "producer"));
-    names.addAll(1, IntStream.range(0, partitions).mapToObj(p -> "broker" + p).toList());
-    return cluster(1, () -> new Coordinator(partitions)).with(partitions, LogBroker::new).with(2, consumer)
-            .with(1, () -> new KeyedProducer(partitions, messages)).names(names.toArray(String[]::new)).latency(constant(ms(2)));
-}
-List<String> processed(Run<?> run) { return run.trace().ofKind(Kind.LOG).stream().map(e -> LogLine.of(e).text()).toList(); }
-
-// %% jupyter={"source_hidden": true}
-// Helpers: progress(run), who has processed which message of partition 0; groupView(run), the cluster view of a run
-distsys.see.LogBlocks progress(Run<?> run) {
-    List<String> all = ((LogBroker) run.node(1)).log, done = processed(run);
-    long repeated = all.stream().filter(m -> Collections.frequency(done, m) > 1).count();
-    long left = all.stream().filter(m -> !done.contains(m)).count();
-    return run.logs("log").asBlocks().readersOf("broker0").committed("committed.0").roles("the log")
-            .title("Of %d messages, the group repeats %d and has not processed %d".formatted(all.size(), repeated, left))
-            .subtitle("the log of partition 0, and below it the messages that each consumer has processed");
-}
-ClusterView groupView(Run<?> run) {
-    return run.view().tiers("LogBroker", "c1 c2", "coordinator").routine("Heartbeat", "Join").timers("Silent")
-            .role("c1 c2", "consumer").role("LogBroker", "one partition").role("producer", "keys a and b")
-            .role("coordinator", "per partition").log("log").row("owners", "owners").row("committed", "committed")
-            .label("Assign", "assign {partition}").label("Fetch", "from {offset}").label("Batch", "{messages}")
-            .label("Commit", "commit {offset}").label("Committed", "ok").request("Assign", -1).until("Committed")
-            .note("Assign", "The coordinator assigns partition {partition}, with the committed offset, {offset}.")
-            .note("Fetch", "The consumer asks for the messages from offset {offset}.")
-            .note("Batch", "The broker returns a batch, and keeps the messages.")
-            .note("Commit", "The consumer has processed the batch, and commits offset {offset}.")
-            .note("Committed", "The coordinator confirms. The consumer can fetch the next batch.");
+    return cluster(1, () -> new Coordinator(partitions))
+            .with(partitions, LogBroker::new).with(2, consumer)
+            .with(1, () -> new KeyedProducer(partitions, messages))
+            .names(nodeNames(partitions)).latency(constant(ms(2)));
 }
 
 // %% [markdown]
-// A producer creates a1, b1, a2, b2 and so on, and sends them in one batch per partition; the letter is the key. Two consumers share the
-// two partitions, and c1 crashes in the middle of its second batch. Press **Play**, and watch the committed offsets. The still diagram
-// shows c2 taking over.
+// Two consumers share the two partitions, and c1 crashes in the middle of its second batch. Press **Play**, and watch the committed
+// offsets. The still diagram shows c2 taking over.
 
 // %%
 var takeover = topic(2, 8, () -> new Member(2, 30))    // 2 partitions, 8 messages;
@@ -339,6 +275,7 @@ groupView(takeover).title("A consumer group, and a crash of c1")
 // Here is partition 0 alone, with a row for each consumer.
 
 // %%
+Shown progress(Run<?> run) { return whoProcessed(run, ((LogBroker) run.node(1)).log); }
 progress(takeover)
 
 // %% [markdown]
@@ -411,7 +348,7 @@ puzzle.touch().between(ms(15), ms(225)).hide("Heartbeat", "Beat", "Silent", "Ret
 // %% tags=["check"]
 {
     double[] done = jobs.values();
-    assert done[100] == done[done.length - 1] && done[49] > 4_500 && stuck.node(0).working == 0 : done[100];
+    assert done[100] == done[done.length - 1] && done[49] > 4_500 && stuck.node(0).working() == 0 : done[100];
     var once = processed(takeover);
     assert once.stream().filter(m -> m.startsWith("b")).toList().equals(List.of("b1", "b2", "b3", "b3", "b4")) : once;
     assert once.stream().filter(m -> m.startsWith("a")).toList().equals(List.of("a1", "a2", "a3", "a4")) : once;
@@ -514,14 +451,8 @@ for (int batch : List.of(1, 10, 50))
     System.out.printf("batches of %2d: %,7.0f messages/s%n", batch, perSecond(batch));
 
 // %% jupyter={"source_hidden": true}
-// The answer to the prediction, from a simulated producer: published(batch) is the messages that reach the broker per second
-double published(int batch) {
-    var run = cluster(1, () -> new Broker(1)).with(1, () -> new Producer(batch, 1_000_000, 1))
-            .latency(constant(micros(100))).withoutFields().run(ms(50));
-    return 20 * Broker.received(run.nodes());
-}
-double gain = published(50) / published(1);
-reveal(batches, gain < 4 ? "about 2" : gain < 14 ? "about 8" : gain < 35 ? "about 25" : "about 50")
+// The answer to the prediction, from a simulated producer
+reveal(batches, closestOption(published(50) / published(1)))
 
 // %% [markdown]
 // Batching spreads the fixed cost, but the 2 µs per message remain, so no batch gets beyond 500,000 a second. The price is latency: if
@@ -550,6 +481,7 @@ reveal(batches, gain < 4 ? "about 2" : gain < 14 ? "about 8" : gain < 35 ? "abou
 {
     assert partition.read(550, 1_000).equals(partition.read(550, 1_000)) : "reading removes nothing";
     assert partition.read(200, 1_000).stream().map(Entry::offset).toList().equals(List.of(200L, 550L)) : partition.read(200, 1_000);
+    double gain = published(50) / published(1);
     assert gain > 8 && gain < 9 && Math.abs(published(1) / 50_000 - 1) < 0.01 && perSecond(1) == 50_000 : gain;
     assert Math.abs(published(10) / perSecond(10) - 1) < 0.01 && perSecond(10) > perSecond(50) / 2 : published(10);
 }
