@@ -18,37 +18,8 @@ import distsys.see.StateTimeline;
 lesson("33-lab-global-counter", "0.1")
 
 // %% jupyter={"source_hidden": true}
-// Helpers: Visit, museum(server, visits), doors(run, label), and the opening picture
-int NORTH = 0, SOUTH = 1;
-record Visit(int atMs, int door, int people) {}
-void arrive(Client c, int door, Visit... visits) {
-    for (Visit visit : visits) {
-        if (ms(visit.atMs()).compareTo(c.now()) > 0) c.pause(ms(visit.atMs()).minus(c.now()));
-        if (visit.door() == door) c.tell(c.node(door), visit);
-    }
-}
-Cluster<?> museum(Supplier<Node<Object>> server, Visit... visits) {
-    return cluster(2, server).names("north", "south").latency(constant(ms(10)))
-            .client("northDoor", c -> arrive(c, NORTH, visits))
-            .client("southDoor", c -> arrive(c, SOUTH, visits));
-}
-StateTimeline doors(Run<?> run, String label) {
-    return run.timeline().rows("northDoor", "north", "south", "southDoor").states(label)
-            .message("Visit", "add {people}").message("Totals", "[{north}, {south}]")
-            .between(ms(0), Duration.ofNanos(run.events().getLast().time()).plusMillis(20));
-}
-class OneNumber extends Node<Object> {
-    record Count(int n) {}
-    int shown;
-    @Override protected void receive(NodeId from, Object msg) {
-        if (msg instanceof Visit visit) send(peers().getFirst(), new Count(shown += visit.people()));
-        if (msg instanceof Count theirs) shown = Math.max(shown, theirs.n());
-    }
-}
-var opening = museum(OneNumber::new, new Visit(0, NORTH, 4), new Visit(2, SOUTH, 3)).run();
-doors(opening, "shows {shown}").message("Count", "now {n}")
-        .violation(e -> e.kind() == Kind.DELIVER && e.from().name().equals("north"), "three visitors vanish")
-        .title("Seven visitors enter, and both servers agree on four").subtitle("each keeps the greater number")
+// Drawing: two servers that each keep the greater number
+visitorsVanish()
 
 // %% [markdown]
 // Four visitors enter at the north door, and before that news arrives, three enter at the south door. No message is lost, and the servers
@@ -78,8 +49,7 @@ predict(question, "", "3", "5", "8", "the two numbers are not enough to tell")
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction
-String mergeAnswer = "the two numbers are not enough to tell";
-reveal(question, mergeAnswer)
+reveal(question, MERGE_ANSWER)
 
 // %% [markdown]
 // It depends on what they showed when they lost contact:
@@ -132,26 +102,6 @@ class Door extends Node<Object> {
 
 // %% [markdown]
 // The same seven visitors arrive again.
-
-// %% jupyter={"source_hidden": true}
-// Helper: totalsOverTime(run) draws the totals, in green where they are right, and points at a total that has shrunk
-List<Event> messages(Run<?> run, Kind kind, String type, String to) {
-    return run.trace().ofKind(kind).stream().filter(e -> e.type().equals(type) && e.to().name().equals(to)).toList();
-}
-long entered(Run<?> run, String at) {
-    return messages(run, Kind.SEND, "Visit", at).stream().mapToLong(e -> e.message().number("people")).sum();
-}
-StateTimeline totalsOverTime(Run<?> run) {
-    long north = entered(run, "north"), south = entered(run, "south"), highest = 0;
-    var bars = doors(run, "[{totals.north}, {totals.south}] = {shown}").tone("good", "[%d, %d] =".formatted(north, south));
-    for (Event report : messages(run, Kind.DELIVER, "Totals", "south")) {
-        long total = report.message().number("north");
-        if (total < highest) bars = bars.violation(report::equals, "%d is taken for old news".formatted(total));
-        highest = Math.max(highest, total);
-    }
-    return bars.title("%d visitors are inside, and south ends up showing %d".formatted(north + south, ((Door) run.node(SOUTH)).shown))
-            .subtitle("[north's total, south's total] = the number shown");
-}
 
 // %%
 // Visit(time in ms, door, number of people)
@@ -280,14 +230,6 @@ class OneTotal extends Memberlist<Object, Integer> {   // types: messages, state
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helper: whoHasHeard(run) draws one dot per server
-Shown whoHasHeard(Run<OneTotal> run) {
-    long informed = run.nodes().stream().filter(server -> server.total > 0).count();
-    return run.population("{total} visitors").at(seconds(Math.round(run.trace().end() / 1e9)))
-            .title("%d of %d servers have heard of the visitors".formatted(informed, run.nodes().size()));
-}
-
 // %%
 Run<OneTotal> city() { return cluster(50, OneTotal::new).seed(1).run(seconds(4)); }
 ruleSwitch(1, () -> city())
@@ -411,15 +353,6 @@ class Repairing extends OneTotal {
 Run<Repairing> cutOff() {
     return cluster(3, Repairing::new).seed(1)
             .partition(seconds(1), seconds(4), 0).run(seconds(35));
-}
-
-// %% jupyter={"source_hidden": true}
-// Helper: whatEachShows(run) draws one bar per server, and points at the first push-pull that carries n0's total
-StateTimeline whatEachShows(Run<?> run) {
-    return run.timeline().states("shows {total}").tone("good", "shows 7").tone("wait", "shows 0")
-            .mark(e -> e.kind() == Kind.DELIVER && e.type().equals("Exchange") && !e.message().text("application").equals("0"),
-                    "a push-pull delivers n0's total")
-            .title("Do the others learn of n0's visitors?");
 }
 
 // %%
@@ -601,15 +534,6 @@ dayChart.mark(3, "partition").mark(6, "healed")
 // Fire regulations allow 100 visitors, and 99 are inside. One more arrives at each door. Each server checks the limit, sees 99, and lets
 // its visitor in.
 
-// %% jupyter={"source_hidden": true}
-// Helper: admissions(run, limit) draws the run, and points at the last admission if the limit is broken
-StateTimeline admissions(Run<?> run, int limit) {
-    int inside = ((Door) run.node(NORTH)).shown;
-    var bars = doors(run, "{shown} inside").title("The limit is %d, and %d visitors get in".formatted(limit, inside));
-    return inside <= limit ? bars : bars.violation(run.trace().ofKind(Kind.SEND).stream()
-            .filter(e -> e.type().equals("Totals")).toList().getLast()::equals, "the last place is given away twice");
-}
-
 // %%
 int limit = 100;
 class StrictDoor extends Door {
@@ -638,9 +562,9 @@ admissions(full, limit)
     }
     assert trueTotals.equals(Map.of(0, 8, 1, 7, 2, 6, 3, 5)) : trueTotals;
     boolean isAmbiguous = Set.copyOf(trueTotals.values()).size() > 1;
-    assert mergeAnswer.equals(isAmbiguous ? "the two numbers are not enough to tell" : "" + trueTotals.get(0)) : mergeAnswer;
+    assert MERGE_ANSWER.equals(isAmbiguous ? "the two numbers are not enough to tell" : "" + trueTotals.get(0)) : MERGE_ANSWER;
     for (int door : new int[] {NORTH, SOUTH}) {
-        assert ((OneNumber) opening.node(door)).shown == 4 : "the opening";
+        assert shownAt(opening(), door) == 4 : "the opening";
         assert ((Door) seven.node(door)).totals.equals(new Totals(4, 3)) : "the merge";
         assert ((Door) leaving.node(door)).totals.equals(new Totals(5, 1)) : "the subtraction is undone";
         assert ((Door) powerCut().node(door)).shown == 8 && ((Door) full.node(door)).shown == 101 : "restart and limit";
