@@ -66,17 +66,6 @@ class OneNumber extends Node<Object> {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: write(value, server, second), a client's write at a given time; servers(run) and values(run), how a run ended
-Consumer<Client> write(int value, int server, int second) {
-    return c -> {
-        if (seconds(second).compareTo(c.now()) > 0) c.pause(seconds(second).minus(c.now()));
-        c.tell(c.node(server), new Write(second, value));
-    };
-}
-List<OneNumber> servers(Run<?> run) { return run.nodes().stream().filter(n -> n instanceof OneNumber).map(n -> (OneNumber) n).toList(); }
-List<Integer> values(Run<?> run) { return servers(run).stream().map(s -> s.value).toList(); }
-
 // %% [markdown]
 // Ann writes 7 at one of ten servers. At the same instant Bob writes 8 at another. We come back an hour later.
 
@@ -114,41 +103,22 @@ clash.touch().hide("Tick").fields("timestamp", "value")
 var question = "Two people make 200 writes, one per second each. How many are lost?";
 predict(question, "", "1 or 2", "about 10", "about 40", "more than 80")
 
-// %% jupyter={"source_hidden": true}
-// Helpers: lostWrites(pause in ms), which is 200 minus the highest timestamp; spreadTime(servers, runs) in seconds
-Consumer<Client> writer(int server, int pause) {
-    return c -> { for (int i = 1; i <= 100; i++) { c.pause(ms(c.random().nextInt(2 * pause))); c.tell(c.node(server), new Write(i, i)); } };
-}
-double lostWrites(int pause) {
-    var runs = cluster(10, OneNumber::new).withoutFields().client("Ann", writer(0, pause)).client("Bob", writer(9, pause))
+// %%
+double lostWrites(int pause) {                        // 200 minus the winning branch
+    var runs = cluster(10, OneNumber::new).withoutFields()
+            .client("Ann", writer(0, pause)).client("Bob", writer(9, pause))
             .until(ms(130L * pause)).seeds(1, 3)
-            .measure("lost", run -> 200 - servers(run).stream().mapToInt(s -> s.timestamp).max().orElse(0));
+            .measure("lost", run -> 200 - run.nodesOf(OneNumber.class).stream()
+                    .mapToInt(server -> server.timestamp).max().orElse(0));
     return Arrays.stream(runs.values("lost")).average().orElseThrow();
 }
-double spreadTime(int servers, int runs) {
-    var times = cluster(servers, OneNumber::new).withoutFields().client("Ann", write(7, 0, 1)).until(seconds(60)).seeds(1, runs)
-            .timeUntil(seconds(1), all -> all.stream().allMatch(n -> !(n instanceof OneNumber s) || s.value == 7));
-    return Arrays.stream(times).average().orElseThrow() / 1000;
-}
-
-// %% jupyter={"source_hidden": true}
-// Helper: lostChart(pauses in ms)
-Chart lostChart(int... pauses) {
-    int[] sorted = Arrays.stream(pauses).sorted().toArray();
-    return chart("Lost writes, by how often two people write").subtitle("10 servers, 2 writers, 100 writes each; mean of 3 runs")
-            .x("mean pause between one person's writes (s)").logX().y("writes lost, out of 200").yFrom(0)
-            .line("lost", Arrays.stream(sorted).mapToDouble(p -> p / 1000.0).toArray(),
-                    Arrays.stream(sorted).mapToDouble(p -> lostWrites(p)).toArray())
-            .mark(spreadTime(10, 40), "time to reach all servers");
-}
-
-// %%
-lostChart(100, 300, 1_000, 3_000, 10_000, 30_000)     // mean pauses in ms
+var pauses = List.of(100, 300, 1_000, 3_000, 10_000, 30_000);     // means, in ms
+double toReachAll = spreadTime(OneNumber::new, 10, 40);           // servers, runs
+lostChart(pauses, pause -> lostWrites(pause), toReachAll)
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from those runs
-double lost = lostWrites(1_000);
-reveal(question, lost > 80 ? "more than 80" : lost > 25 ? "about 40" : lost > 5 ? "about 10" : "1 or 2")
+reveal(question, closestOption(lostWrites(1_000)))
 
 // %% tags=["check"]
 {
@@ -156,8 +126,9 @@ reveal(question, lost > 80 ? "more than 80" : lost > 25 ? "about 40" : lost > 5 
     long bobs = clash.trace().ofKind(Kind.SEND).stream().filter(e -> e.from().name().equals("Bob")).findFirst().orElseThrow().seq();
     assert Set.copyOf(values(clash)).equals(Set.of(7, 8)) : values(clash);
     assert values(clash.delaying(bobs, seconds(3))).equals(List.of(8, 8, 8)) : "delayed";
+    double lost = lostWrites(1_000);
     assert lost > 80 && lost < 100 && lostWrites(30_000) < 30 : lost + " " + lostWrites(30_000);
-    assert spreadTime(10, 40) > 5 && spreadTime(10, 40) < 7 : spreadTime(10, 40);
+    assert toReachAll > 5 && toReachAll < 7 : toReachAll;
 }
 
 // %% [markdown]
@@ -206,16 +177,7 @@ class LastWriterWins extends OneNumber {
 
 // %% jupyter={"source_hidden": true}
 // Drawing: two concurrent writes, and one round of gossip
-var resolved = cluster(3, LastWriterWins::new).latency(constant(ms(5)))
-        .client("Ann", write(7, 0, 0)).client("Bob", write(8, 2, 0)).run(seconds(3));
-resolved.view().title("Two concurrent writes, and every server picks the same winner")
-        .subtitle("a version is (timestamp, value); the nodes are shown after one round of gossip")
-        .rows("timestamp", "value").routine("Version timestamp=0")
-        .label("Write", "write {value}").label("Version", "({timestamp}, {value})")
-        .note("Write value=7", "Ann writes 7 at n0, which gives it timestamp 1 without asking any other server.")
-        .note("Write value=8", "Bob writes 8 at n2, which has not heard of the 7. It also gets timestamp 1.")
-        .note("Version value=7", "n0 gossips (1, 7). n1 adopts it. At n2 it loses the tie-break.")
-        .note("Version value=8", "n2 gossips (1, 8), which wins the tie-break at n0 and at n1.").diagram()
+sameWinner(concurrentWrites(LastWriterWins::new))
 
 // %% [markdown]
 // Every server now ends up with (1, 8). This is a *last-writer-wins register*.
@@ -272,26 +234,10 @@ List<Integer> outcome(int bobWaits) {
 // Four `LastWriterWins` servers agree on the value 10. From 10 s to 30 s, a partition separates n0 and n1 from n2 and n3. During that time
 // Bob writes twice at n2, and then Ann writes once at n0.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: partitioned(ann, bob), a run with Ann on the side of n0; sidesChart(run), the value on each side
-Run<?> partitioned(Consumer<Client> ann, Consumer<Client> bob) {
-    return cluster(4, LastWriterWins::new).client("Ann", ann).client("Bob", bob).partition(seconds(10), seconds(30), 0, 1, 4)
-            .probe("n0, Ann's side", ms(200), all -> ((OneNumber) all.get(0)).value)
-            .probe("n2, Bob's side", ms(200), all -> ((OneNumber) all.get(2)).value).run(seconds(45));
-}
-Chart sidesChart(Run<?> run) {
-    var lines = chart("At the end, the four servers show " + values(run)).subtitle("one server from each side of the partition")
-            .x("time (s)").y("value");
-    for (String name : List.of("n0, Ann's side", "n2, Bob's side")) {
-        lines.steps(name, Arrays.stream(run.series(name).times()).mapToDouble(t -> t / 1e9).toArray(), run.series(name).values());
-    }
-    return lines.mark(10, "partition").mark(30, "healed");
-}
-
 // %%
 var annWrites = write(10, 0, 0).andThen(write(40, 0, 25));    // value, server, second
 var bobWrites = write(20, 2, 13).andThen(write(30, 2, 21));
-var split = partitioned(annWrites, bobWrites);
+var split = partitioned(LastWriterWins::new, annWrites, bobWrites);
 sidesChart(split)
 
 // %% [markdown]
@@ -414,9 +360,9 @@ grade("34-one-value", MyValue.class)
 
 // %% tags=["check"]
 {
-    assert values(split).equals(List.of(30, 30, 30, 30)) && servers(split).getFirst().timestamp == 3 : values(split);
+    assert values(split).equals(List.of(30, 30, 30, 30)) && split.nodesOf(OneNumber.class).getFirst().timestamp == 3 : values(split);
     assert split.series("n0, Ann's side").values()[140] == 40 : "Ann's write was accepted";
-    double rounds = (spreadTime(100, 10) + 1) / 2;
+    double rounds = (spreadTime(OneNumber::new, 100, 10) + 1) / 2;
     assert rounds > 6.4 && rounds < 7.9 : rounds;
 }
 
@@ -462,18 +408,7 @@ class ModuloCache extends Node<Object> {
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a put through one member, and a get through another
-var routed = cluster(3, ModuloCache::new).client("Ann", c -> {
-    c.call(c.node(0), new Put(1, "k17", 5), seconds(1));
-    c.call(c.node(2), new Get(2, "k17"), seconds(1));
-}).run(seconds(1));
-routed.view().title("Every request for a key ends up at its owner").subtitle("3 members; n1 owns k17")
-        .tiers("Ann", "n0 n2", "n1").row("entries", "{entries} | none").request("Put").until("GetOk")
-        .label("Put", "Put k17=5").label("Get", "Get k17").label("GetOk", "GetOk 5").label("PutOk", "PutOk")
-        .label("Forward", "Forward").label("Reply", "Reply")
-        .note("Put", "Ann sends her put to any member.").note("Get", "She asks another member for the key.")
-        .note("Forward", "The member computes the owner, n1, and forwards the request.")
-        .note("Reply", "The owner applies the request to its entries, and replies.")
-        .note("PutOk", "n0 relays the response and keeps no copy.").note("GetOk", "n2 relays the value.").diagram()
+routedToOwner(putThenGet(ModuloCache::new))
 
 // %% [markdown]
 // One member handles all requests for a key, one at a time, so there are no conflicts. The trouble starts when the members change. Suppose
@@ -483,16 +418,6 @@ routed.view().title("Every request for a key ends up at its owner").subtitle("3 
 var moving = "From modulo 5 to modulo 4: "
         + "how many of 10,000 keys move to another server?";
 predict(moving, "", "2,000", "4,000", "5,000", "8,000")
-
-// %% jupyter={"source_hidden": true}
-// Helpers: how many of 10,000 keys change their owner when the number of members changes
-LongStream hashes() { return IntStream.range(0, 10_000).mapToLong(i -> Keyed.mix(("k" + i).hashCode())); }
-long movedByModulo(int from, int to) { return hashes().filter(h -> Math.floorMod(h, from) != Math.floorMod(h, to)).count(); }
-Ring ringOf(int members) { return Ring.of(IntStream.range(0, members).mapToObj(NodeId::of).toList(), 100, Ring.random(1)); }
-long movedByRing(int from, int to) {
-    Ring old = ringOf(from), now = ringOf(to);
-    return hashes().filter(h -> !old.owner(h).equals(now.owner(h))).count();
-}
 
 // %%
 int membersBefore = 5, membersAfter = 4;
@@ -543,46 +468,6 @@ reveal(moving, Math.round(movedByModulo(5, 4) / 1000.0) + ",000")
 // The library's `CacheNode` implements this design; it can also leave politely, handing over all its entries first. A client keeps asking
 // n0 for one of 200 keys, and puts the key back after each miss. The share of requests that find a value is the **hit ratio**.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: the client, and churn(…), a run of five members; times are in seconds
-void keepReading(Client c) {
-    for (int i = 0; i < 200; i++) c.call(c.node(0), new Put(0, "k" + i, 1), seconds(1));
-    for (; ; c.pause(ms(30))) {
-        String key = "k" + c.random().nextInt(200);
-        try {
-            boolean isHit = c.call(c.node(0), new Get(0, key), ms(100)) instanceof GetOk ok && ok.value() != null;
-            c.log(isHit ? "hit" : "miss");
-            if (!isHit) c.call(c.node(0), new Put(0, key, 1), ms(100));
-        } catch (Client.TimedOut _) { c.log("timeout"); }
-    }
-}
-Run<?> churn(int leave, int crash, int downFor, int cut, int cutFor) {
-    return cluster(5, () -> new CacheNode(100)).withoutFields().keeping(300_000).client("reader", c -> keepReading(c))
-            .client("operator", c -> { c.pause(seconds(leave)); c.tell(c.node(4), new CacheNode.Leave()); })
-            .crash(3, seconds(crash), seconds(crash + downFor)).partition(seconds(cut), seconds(cut + cutFor), 0, 1, 5)
-            .run(seconds(Math.max(crash + downFor, cut + cutFor) + 30));
-}
-
-// %% jupyter={"source_hidden": true}
-// Helpers: share(run, outcome), in percent for each 3 s after the first, in which the cache is filled; hitChart(run)
-double[] share(Run<?> run, String outcome) {
-    int bins = (int) (run.trace().end() / 3_000_000_000L) - 1;
-    double[] all = new double[bins], these = new double[bins];
-    for (var line : run.logBook().lines()) {
-        int bin = (int) (line.time() / 3_000_000_000L) - 1;
-        if (bin < 0 || bin >= bins || !List.of("hit", "miss", "timeout").contains(line.text())) continue;
-        all[bin]++;
-        if (line.text().equals(outcome)) these[bin]++;
-    }
-    return IntStream.range(0, bins).mapToDouble(i -> 100 * these[i] / all[i]).toArray();
-}
-Chart hitChart(Run<?> run) {
-    double[] hits = share(run, "hit"), time = IntStream.range(0, hits.length).mapToDouble(i -> 3 * i + 4.5).toArray();
-    return chart("Hits and timeouts while members come and go").subtitle("5 members, 200 keys, one client at n0; one point per 3 s")
-            .x("time (s)").y("share of requests (%)").yFrom(0).yTo(100)
-            .line("hits", time, hits).line("timeouts", time, share(run, "timeout"));
-}
-
 // %%
 int leave = 30, crash = 60, downFor = 40, cut = 130, cutFor = 40;     // seconds
 var cache = churn(leave, crash, downFor, cut, cutFor);
@@ -593,6 +478,7 @@ hitChart(cache).mark(leave, "n4 leaves")
 // %% tags=["check"]
 {
     assert Math.abs(movedByModulo(5, 4) - 8_000) < 200 && Math.abs(movedByRing(5, 4) - 2_000) < 250 : movedByRing(5, 4);
+    var routed = putThenGet(ModuloCache::new);
     assert ((ModuloCache) routed.node(1)).entries.equals(Map.of("k17", 5)) && routed.sent() == 8 : routed.sent();
     double[] hits = share(cache, "hit");
     assert !cache.failed() && Arrays.stream(hits, 9, 19).allMatch(h -> h > 95) && hits[19] < 90 : Arrays.toString(hits);
@@ -797,6 +683,7 @@ grade("34-cache", MyCache.class)
 
 // %% tags=["check"]
 {
+    var resolved = concurrentWrites(LastWriterWins::new);
     assert values(resolved).equals(List.of(8, 8, 8)) : values(resolved);
     assert outcome(1).equals(List.of(8, 8, 8)) && outcome(3).equals(List.of(7, 7, 7)) : outcome(1) + " " + outcome(3);
 }
