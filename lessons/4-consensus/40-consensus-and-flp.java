@@ -19,10 +19,7 @@ lesson("40-consensus-and-flp", "0.1")
 
 // %% jupyter={"source_hidden": true}
 // The opening picture: a sketch of the run in section 3
-StateGraph.from(0, zero -> Map.of("next round", (zero + 1) % 3))
-        .label(zero -> IntStream.range(0, 3).mapToObj(i -> "ABC".charAt(i) + " favours " + (i == zero ? "0 ←" : "1"))
-                .collect(Collectors.joining("\n")))
-        .title("The 0 goes round and round, and no process ever decides").subtitle("three processes; no crash, no lost message")
+zeroGoesRound()
 
 // %% [markdown]
 // Three processes, A, B and C, are trying to agree on 0 or 1. Each box shows which value they favour, and each arrow is a round of
@@ -87,12 +84,7 @@ StateGraph.from(0, zero -> Map.of("next round", (zero + 1) % 3))
 
 // %% jupyter={"source_hidden": true}
 // Drawing: how the third attempt fails
-sketch("There was a majority for 1, but only C knew it", "A", "B", "C").subtitle("the third attempt; all other messages are slow")
-        .holds("A", "input 0, decides 0").holds("B", "input 1, decides 0").holds("C", "input 1, decides 1")
-        .arrow("B", "C", "I have 1", "C sees 1 and 1, and decides 1.")
-        .arrow("B", "A", "I have 1", "A sees 0 and 1, and keeps 0.").arrow("A", "B", "I have 0", "B sees 1 and 0, and takes 0.")
-        .arrow("B", "A", "now 0", "A sees 0 and 0, and decides 0.").arrow("A", "B", "still 0", "So does B.")
-        .violation("C", "C disagrees with A and B")
+onlyOneKnewTheMajority()
 
 // %% [markdown]
 // **Fourth: before you decide, make sure that the others will find out.** C's mistake was to act on something that only it knew. So let's
@@ -116,12 +108,6 @@ sketch("There was a majority for 1, but only C knew it", "A", "B", "C").subtitle
 //
 // This is Ben-Or's protocol of 1983, except that he tosses a coin where we take the smaller report. Here it is in Java. A vote that comes
 // early is saved for later, and one that comes late is discarded.
-
-// %% jupyter={"source_hidden": true}
-// Helper: a node that sends and collects votes; any input but 0 counts as 1
-abstract class VoterBase extends Ballot {
-    VoterBase(int... inputs) { super(Arrays.stream(inputs).map(input -> input == 0 ? 0 : 1).toArray()); }
-}
 
 // %%
 class MyVoter extends VoterBase {                // which sends and collects the votes
@@ -163,21 +149,6 @@ class MyVoter extends VoterBase {                // which sends and collects the
 //
 // That leaves termination. Let's give every message a random delay, and try a thousand runs.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: three voters, and how many rounds they need
-<N extends Ballot> Cluster<N> voters(Supplier<N> voter) { return cluster(3, voter).names("A", "B", "C"); }
-
-/** The most rounds that a voter took to decide; 0 if none has decided. */
-int roundsToDecide(Run<? extends Ballot> run) {
-    return run.nodes().stream().filter(v -> v.decided() != null).mapToInt(v -> Math.max(1, v.round())).max().orElse(0);
-}
-Chart countRounds(Cluster<? extends Ballot> voters, int runs) {
-    double[] rounds = voters.until(seconds(1)).seeds(1, runs).map(run -> roundsToDecide(run)).stream()
-            .filter(n -> n > 0).mapToDouble(n -> n).toArray();
-    return Chart.tally("%,d of %,d runs decide".formatted(rounds.length, runs), rounds, 1, (int) Arrays.stream(rounds).max().orElse(1))
-            .subtitle("each run is given one second").x("rounds completed by the fastest voter").y("runs");
-}
-
 // %%
 var byLuck = countRounds(voters(() -> new MyVoter(0, 1, 1))    // inputs of A, B, C
         .latency(exponential(ms(1), ms(10))), 1_000);
@@ -187,28 +158,6 @@ byLuck
 // All of them decide, and most need only two or three rounds. But termination is a promise about *every* run, so let's choose the delays
 // ourselves. We put the voters in a ring: the links A→B, B→C and C→A take 1 ms, and the opposite ones take 2 ms. Each voter then always
 // hears the same neighbour first, and the other's vote comes too late to count.
-
-// %% jupyter={"source_hidden": true}
-// Helpers: the ring, and a diagram of its first three rounds
-/** Every link takes 1 ms, but A→C, C→B and B→A take longer until the given time (null: forever). */
-<N extends Ballot> Cluster<N> ringUntil(Supplier<N> voter, Duration extra, Duration until) {
-    var all = voters(voter).latency(constant(ms(1)));
-    for (int i = 0; i < 3; i++) all = all.fault(new Fault.Lag(ms(0), until, List.of(i), List.of((i + 2) % 3), extra));
-    return all;
-}
-<N extends Ballot> Cluster<N> ring(Supplier<N> voter, Duration extra) { return ringUntil(voter, extra, null); }
-SpaceTime drawFirstRounds(Run<? extends Ballot> run) {
-    var drawn = run.spaceTime().between(ms(0), ms(6))
-            .without(e -> e.isMessage() && e.to().index() != (e.from().index() + 1) % 3)
-            .without(e -> e.kind() == Kind.SEND && e.time() >= ms(6).toNanos());
-    for (Event e : drawn.trace().keptOfKind(Kind.SEND)) {
-        if (Ballot.said(e.payload()).startsWith("report 0")) drawn = drawn.mark(e.seq(), "has 0");
-    }
-    return drawn.saying(vote -> Ballot.said(vote).replace("′", "").replace("proposal –", "–").replace("report 1", "1"))
-            .follow("report 0", "proposal 1").withoutFields().simple().subtitle("the first 6 ms, on the links A→B, B→C and C→A")
-            .title(Decisions.of(run.trace()).isEmpty() ? "After %,d rounds, no voter has decided".formatted(run.node(0).round())
-                    : "This run reaches a decision");
-}
 
 // %%
 var extraDelay = ms(1);                          // on the three slow links
@@ -234,54 +183,6 @@ drawFirstRounds(endless)
 // Since processes are deterministic, once their inputs are fixed, the only freedom left is which message arrives next. Imagine an
 // **adversary** that makes this choice, and wants to prevent a decision. Here are two of its first choices: whose report does B hear first,
 // and whose does C? (A has the only 0, so it will propose a dash either way.)
-
-// %% jupyter={"source_hidden": true}
-// Helpers: all configurations of the voters, and a tree of the first few
-/** A configuration in words, with rounds counted from the slowest voter. */
-String words(State<? extends Ballot> s) {
-    int slowest = Ballot.slowest(s.nodes());
-    var lines = new ArrayList<String>();
-    for (int i = 0; i < s.size(); i++) lines.add(s.id(i) + " " + s.node(i).words(slowest));
-    for (Envelope e : s.messages()) lines.add(e.from() + "→" + e.to() + " " + Ballot.words(e.message(), slowest));
-    Collections.sort(lines.subList(3, lines.size()));
-    return String.join("\n", lines);
-}
-/** A delivery in words. */
-String step(State<? extends Ballot> s, StateSpace.Edge e) {
-    Label label = e.label();
-    String what = s.messages().stream().filter(m -> m.to().equals(label.node()) && m.from().equals(label.from()))
-            .filter(m -> Canon.text(m.message()).equals(label.payload()))
-            .map(m -> Ballot.words(m.message(), Ballot.slowest(s.nodes()))).findFirst().orElse("");
-    return label.node() + " hears " + what + " from " + label.from();
-}
-Integer decision(State<? extends Consensus<?>> s) {
-    return s.nodes().stream().map(p -> p.decided()).filter(v -> v != null).findFirst().orElse(null);
-}
-
-/** Three rounds up to the first decision; the same with configurations that differ only in round numbers merged; their valence. */
-record Configurations<N extends Ballot>(StateSpace<N> rounds, StateSpace<N> all, Valence<N, Integer> valence) {}
-
-<N extends Ballot> Configurations<N> allConfigurations(Supplier<N> voter) {
-    StateSpace<N> rounds = explore(3, voter).names("A", "B", "C").ignoring(Ballot::ignores)
-            .within(s -> decision(s) == null && Ballot.lead(s.nodes()) <= 2 && Ballot.slowest(s.nodes()) < 3).space();
-    var all = rounds.folded(s -> words(s), s -> Ballot.lead(s.nodes()) <= 2);
-    return new Configurations<>(rounds, all, all.valence(s -> decision(s)));
-}
-/** Where it leads if B, or else C, hears its first report in configuration c. */
-Map<String, Integer> firstReports(StateSpace<? extends Ballot> all, int c) {
-    int voter = all.state(c).node(1).step() == 0 ? 1 : 2;
-    var choices = new TreeMap<String, Integer>();
-    for (var e : all.steps(c)) {
-        boolean isFirstReport = all.state(c).node(voter).step() == 0 && all.state(e.to()).node(voter).step() > 0;
-        if (isFirstReport) choices.put(e.label().node() + " hears " + e.label().from(), e.to());
-    }
-    return choices;
-}
-StateGraph<Integer> drawFirstChoices(Configurations<?> found) {
-    return StateGraph.from(0, c -> firstReports(found.all(), c)).valence(found.valence()::of).goesOn(c -> true)
-            .label(c -> words(found.all().state(c)).lines().limit(3).collect(Collectors.joining("\n")))
-            .title("Which values can still be decided after two deliveries?").subtitle("the messages in flight are not drawn");
-}
 
 // %%
 var votes = allConfigurations(() -> new MyVoter(0, 1, 1));
@@ -322,8 +223,7 @@ predict(held, "", "about half", "nine in ten", "all but a few", "all")
 
 // %% jupyter={"source_hidden": true}
 // The game
-Walk.of(votes.all(), s -> words(s), (s, e) -> step(s, e), votes.valence())
-        .title("Keep both values possible: you choose what arrives next").subtitle("every message arrives, in the order you choose")
+keepBothPossible(votes)
 
 // %% [markdown]
 // <details><summary>Six deliveries that lead back to the start</summary>
@@ -337,10 +237,7 @@ Walk.of(votes.all(), s -> words(s), (s, e) -> step(s, e), votes.valence())
 
 // %% jupyter={"source_hidden": true}
 // The answer: count the bivalent configurations, and the critical ones among them
-int bivalent = votes.valence().bivalent(), critical = votes.valence().critical().size();
-System.out.printf("Of %,d configurations, %,d are bivalent, and %,d of those are critical.%n", votes.all().size(), bivalent, critical);
-double stuck = critical / (double) Math.max(1, bivalent);
-reveal(held, stuck == 0 ? "all" : stuck < 0.05 ? "all but a few" : stuck < 0.3 ? "nine in ten" : "about half")
+reveal(held, countCritical(votes))
 
 // %% [markdown]
 // There are none, so you always have a good move. Section 5 shows why.
@@ -443,22 +340,7 @@ grade("40-adversary", Villain.class)
 
 // %% jupyter={"source_hidden": true}
 // The valence of four initial configurations
-int[][] chain = {{0, 0, 0}, {0, 0, 1}, {0, 1, 1}, {1, 1, 1}};
-
-List<Set<Integer>> valences(Function<int[], ? extends Ballot> protocol) {
-    return Arrays.stream(chain).map(inputs -> explore(3, () -> (Ballot) protocol.apply(inputs)).ignoring(Ballot::ignores)
-            .within(s -> decision(s) == null && every(s, v -> v.round() < 3)).space().valence(s -> decision(s)).of(0)).toList();
-}
-StateGraph<Integer> starts(List<Set<Integer>> valences) {
-    boolean hasBivalent = valences.stream().anyMatch(v -> v.size() > 1);
-    return StateGraph.from(0, c -> c == 3 ? Map.<String, Integer>of() : Map.of("change " + "CBA".charAt(c), c + 1))
-            .label(c -> "inputs " + Arrays.toString(chain[c]).replaceAll("[\\[\\]]", "")).valence(valences::get).goesOn(c -> true)
-            .title(hasBivalent ? "On the way from all 0 to all 1 lies a bivalent start" : "None of these starts is bivalent")
-            .subtitle("here an arrow changes one input and is not a delivery; three rounds searched");
-}
-
-var ofVoter = valences(inputs -> new MyVoter(inputs));
-starts(ofVoter)
+starts(valences(inputs -> new MyVoter(inputs)))
 
 // %% [markdown]
 // Could another protocol jump straight from 0-valent to 1-valent? Suppose that 0, 0, 1 were 0-valent, and 0, 1, 1 were 1-valent. They
@@ -482,16 +364,8 @@ starts(ofVoter)
 // while *m* waits, and ask after each delivery: which value would we get if *m* came now?
 
 // %% jupyter={"source_hidden": true}
-// Sketches for the proof: a tree of imagined configurations
-record Imagined(String words, Set<Integer> valence, Map<String, Imagined> steps) {}
-Imagined settled(String when, int value) { return new Imagined("m " + when + ":\nsettled on " + value, Set.of(value), Map.of()); }
-StateGraph<Imagined> drawImagined(Imagined first) {
-    return StateGraph.from(first, c -> new TreeMap<>(c.steps())).label(Imagined::words).valence(Imagined::valence).goesOn(c -> true);
-}
-var tippingPoint = new Imagined("tipping point", Set.of(0, 1), Map.of("m", settled("before x", 0), "x, then m", settled("after x", 1)));
-drawImagined(new Imagined("m is in flight", Set.of(0, 1), Map.of("m", settled("at once", 0), "others", tippingPoint)))
-        .title("One delivery, x, changes the value on which m settles")
-        .subtitle("a sketch, supposing that there is no detour; the arrows are deliveries")
+// A sketch for the proof: a tree of imagined configurations
+tippingPoint()
 
 // %% [markdown]
 // The answer starts as 0 and ends as 1, so one particular delivery, *x*, flips it. Call the configuration just before *x* the *tipping
@@ -506,13 +380,7 @@ drawImagined(new Imagined("m is in flight", Set.of(0, 1), Map.of("m", settled("a
 
 // %% jupyter={"source_hidden": true}
 // A sketch of the second case
-var withoutP = new Imagined("the others\ndecide 0", Set.of(0), Map.of());
-var replayed = new Imagined("the others\nstill decide 0", Set.of(1), Map.of());
-drawImagined(new Imagined("tipping point", Set.of(0, 1), Map.of(
-                "p falls silent", withoutP,
-                "p gets x, then m", new Imagined("settled on 1", Set.of(1), Map.of("p’s messages are slow", replayed)))))
-        .violation("impossible", replayed::equals).title("The others cannot tell what p has received")
-        .subtitle("they hear nothing new from p, so they take the same steps on both paths")
+othersCannotTell()
 
 // %% [markdown]
 // Now rewind, and take the other path: *p* receives *x* and then *m*, which settles on 1, but whatever it sends is delayed. The others
@@ -785,16 +653,6 @@ distsys.problems.Problems.named("flp", 40)
 // ### Check the voters' rules
 //
 // The model checker tests section 2's argument for agreement by trying every order of deliveries, here for three rounds.
-
-// %% jupyter={"source_hidden": true}
-// Helper: words for the votes in a picture
-ClusterView described(ClusterView view) {
-    view = view.row("input", "input").row("decided", "{decisions.first} | not yet").label("Vote value=-1", "proposal –");
-    for (int phase = 0; phase < 8; phase++) {
-        view = view.label("Vote step=" + phase, phase % 2 == 0 ? "report {value}" : "proposal {value}");
-    }
-    return view.label("Decided", "decided {value}");
-}
 
 // %%
 Exploration<MyVoter> search(int... inputs) {
@@ -1124,7 +982,9 @@ balanced.touch().between(ms(0), ms(2)).fields("decisions")
     var all = votes.all();
     assert votes.rounds().states().stream().allMatch(s -> Ballot.lead(s.nodes()) <= 2) : "lead";
     assert all.ends().stream().allMatch(c -> decision(all.state(c)) != null) : "ends";
-    assert all.size() == 8_027 && bivalent == 1_422 && critical == 0 && stuck == 0 : all.size() + ", " + bivalent + ", " + critical;
+    int bivalent = votes.valence().bivalent(), critical = votes.valence().critical().size();
+    assert all.size() == 8_027 && bivalent == 1_422 && critical == 0 : all.size() + ", " + bivalent + ", " + critical;
+    assert countCritical(votes).equals("all") : "the answer to the prediction";
     assert votes.valence().univalent(0) == 5_349 && votes.valence().univalent(1) == 1_256 : votes.valence().counts();
     assert explore(3, () -> new FirstTwo(0, 1, 1)).space().valence(s -> decision(s)).critical().size() == 2 : "critical ones are found";
     var leaves = Stream.of("B hears A", "B hears C").map(firstReports(all, 0)::get)
@@ -1138,8 +998,9 @@ balanced.touch().between(ms(0), ms(2)).fields("decisions")
         assert votes.valence().isBivalent(reached) : move;
     }
     assert reached == 0 : reached;
+    var ofVoter = valences(inputs -> new MyVoter(inputs));
     assert ofVoter.equals(List.of(Set.of(0), Set.of(0), Set.of(0, 1), Set.of(1))) : ofVoter;
-    assert Arrays.stream(chain).allMatch(in -> explore(3, () -> new WaitForAll(in)).space().valence(s -> decision(s)).bivalent() == 0)
+    assert Arrays.stream(chain()).allMatch(in -> explore(3, () -> new WaitForAll(in)).space().valence(s -> decision(s)).bivalent() == 0)
             : "waiting for all has no bivalent start";
 
     BiPredicate<StateSpace<? extends Consensus<?>>, Integer> canDoWithout = (space, silent) -> {
