@@ -67,38 +67,6 @@ class Chatterbox extends Node<Talk> {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: a cluster whose client gives 7 to the first node, and measurements of its runs
-Cluster<Node<?>> oneValue(Overlay overlay, int first, Supplier<? extends Node<?>> node) {
-    return cluster(overlay.size(), node).client("client", c -> {
-        for (int i = 0; i < overlay.size(); i++) c.call(c.node(i), new Topology(0, overlay.topology()), seconds(9));
-        c.call(c.node(first % overlay.size()), new Broadcast(1, 7), seconds(9));
-    }).latency(constant(ms(100))).events(20_000);
-}
-long millisToReachAll(Run<?> run) {
-    var spread = Spread.of(run.trace(), run.nodes().size() - 1);       // the last node is the client
-    return spread.everywhere(7).minus(spread.told(7)).toMillis();
-}
-List<Event> gossip(Run<?> run, Kind kind) {
-    return run.trace().events().stream().filter(e -> e.kind() == kind && e.type().equals("Gossip")).toList();
-}
-// Just before the client's Broadcast leaves, which is one hop before the first Gossip
-Duration requestTime(Run<?> run) { return Duration.ofNanos(gossip(run, Kind.SEND).getFirst().time()).minusMillis(110); }
-long inFlight(Run<?> run) { return run.sent() - run.delivered(); }
-
-// %% jupyter={"source_hidden": true}
-// Helper: a chart of the Gossip messages in a run's first waves
-Chart firstWaves(Run<?> run) {
-    var sends = gossip(run, Kind.SEND);
-    var waves = new TreeMap<Long, Integer>();                          // by milliseconds since the first
-    for (var e : sends) waves.merge((e.time() - sends.getFirst().time()) / 1_000_000, 1, Integer::sum);
-    var shown = waves.headMap(700L);
-    return chart(inFlight(run) > 0 ? "Every node soon has the value, but the messages keep coming" : "The messages stop")
-            .subtitle("the first waves; after %,d deliveries, %,d messages are in flight".formatted(run.delivered(), inFlight(run)))
-            .x("time (ms)").y("messages in the wave").line("Gossip", List.copyOf(shown.keySet()), List.copyOf(shown.values()))
-            .mark(millisToReachAll(run), "every node has the 7");
-}
-
 // %%
 var storm = oneValue(Overlay.grid(5), 0, Chatterbox::new)    // five nodes; n0 gets 7
         .withoutFields().events(1_000_000).run();            // give up after this many
@@ -128,15 +96,7 @@ predict(question, "", "4", "5", "6", "10")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a read that comes too early, and one that does not
-var earlyRead = cluster(4, SimpleFlood::new).with(1, () -> new Teller(Overlay.line(4), 0, 4, new Teller.Telling(ms(200), 0, 7)))
-        .names("n0", "n1", "n2", "n3", "Ann").client("Bob", bob -> {
-            bob.pause(ms(430));
-            for (int number : List.of(1, 2)) bob.call(bob.node(3), new Read(number), seconds(1));
-        }).latency(constant(ms(100))).run();
-earlyRead.spaceTime().rows("Ann", "n0", "n1", "n2", "n3", "Bob").withoutFields().follow("7")
-        .without(e -> Set.of("Now", "Wake", "Topology", "TopologyOk").contains(e.type()))
-        .mark(e -> e.kind() == Kind.DELIVER && e.type().equals("ReadOk"), "stale: no 7 yet").saying(text -> MessageText.of(text).type())
-        .title("Ann's 7 is acknowledged, but Bob's first read misses it").subtitle("four nodes in a line")
+bobReadsTooEarly()
 
 // %% [markdown]
 // Ann has her acknowledgement while the 7 is still on its way, so Bob's first read is *stale*. His second one finds the value. All that we
@@ -181,17 +141,6 @@ class Flood extends Node<Talk> {
 // %% [markdown]
 // Let's give the 7 to n0 again. Press **Play**, and watch the link between n3 and n4.
 
-// %% jupyter={"source_hidden": true}
-// Helper: a view of a flood, with the nodes in columns by their distance from n0
-ClusterView floodView(Run<?> run, Overlay overlay) {
-    var columns = new TreeMap<>(Map.of(-1, "client"));
-    int[] hops = overlay.hops(0);
-    for (int i = 0; i < hops.length; i++) columns.merge(hops[i], "n" + i, (a, b) -> a + " " + b);
-    return run.view().tiers(columns.values().toArray(String[]::new)).rows("seen").at("Broadcast").request("Broadcast").follow("7")
-            .routine("BroadcastOk").label("Broadcast", "Broadcast").label("Gossip", "Gossip").label("BroadcastOk", "BroadcastOk")
-            .title("Gossip messages for one value: " + run.sent("Gossip")).subtitle("arrows with the same number leave at the same time");
-}
-
 // %%
 var layout = Overlay.grid(5);
 var flood = oneValue(layout, 0, Flood::new).run();
@@ -199,7 +148,7 @@ floodView(flood, layout)
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from a run with both rules
-reveal(question, String.valueOf(oneValue(Overlay.grid(5), 0, SimpleFlood::new).run().sent("Gossip")))
+reveal(question, "" + oneValue(Overlay.grid(5), 0, SimpleFlood::new).run().sent("Gossip"))
 
 // %% [markdown]
 // n0 tells n1 and n3, which makes two messages. Both skip n0 and tell their other neighbours, which makes five. Now n4 gets the 7 twice. It
@@ -278,18 +227,6 @@ fragile.touch().hide("Topology", "TopologyOk", "BroadcastOk")
 // If no node ever sends a value straight back, do we still need to drop duplicates? Here is the same flood without the line marked
 // `RULE 1`, and then with it.
 
-// %% jupyter={"source_hidden": true}
-// Helper: a diagram of a flood's first hops, which points at the value if it returns to the first node
-SpaceTime firstHops(Run<?> run) {
-    Event first = gossip(run, Kind.SEND).getFirst();
-    var drawn = run.spaceTime().withoutFields().follow("7").without(e -> !e.type().equals("Gossip"))
-            .rows(IntStream.range(0, run.nodes().size() - 1).mapToObj(i -> "n" + i).toArray(String[]::new))
-            .between(first.time(), first.time() + ms(720).toNanos()).arriving()
-            .title(inFlight(run) > 0 ? "The flood does not end" : "The flood ends after " + run.sent("Gossip") + " messages");
-    return gossip(run, Kind.DELIVER).stream().filter(e -> e.node().equals(first.node()) && inFlight(run) > 0).findFirst()
-            .map(back -> drawn.violation(back.seq(), "the 7 is back, and goes round again")).orElse(drawn);
-}
-
 // %%
 var dropping = ruleSwitch(1, () -> oneValue(Overlay.grid(5), 0, Flood::new).run())
         .check("the flood ends", run -> inFlight(run) == 0).show(run -> firstHops(run));
@@ -307,6 +244,7 @@ dropping
     for (var e : gossip(storm, Kind.SEND)) waves.merge(e.time(), 1, Integer::sum);
     var sizes = List.copyOf(waves.values());
     assert sizes.subList(0, 4).equals(List.of(2, 5, 9, 23)) && sizes.get(10) > 2 << 10 : sizes;
+    var earlyRead = earlyRead();
     var told = earlyRead.trace().ofKind(Kind.DELIVER).stream().filter(e -> e.type().equals("BroadcastOk")).toList();
     var reads = earlyRead.trace().ofKind(Kind.SEND).stream().filter(e -> e.type().startsWith("Read")).toList();
     assert told.getFirst().time() < reads.getFirst().time() : "Bob asks after Ann has her acknowledgement";
@@ -340,29 +278,6 @@ assert oneValue(Overlay.grid(5), 0, Flood::new).run().sent("Gossip") == 10 : "2E
 // to spread one value?* Write your answer down before you go on. In a group, vote, talk for a minute with someone who voted differently,
 // and vote again.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: a drawing of overlays, and a table of what it costs to flood each from its most remote node
-int mostRemote(Overlay o) {
-    return IntStream.range(0, o.size()).filter(i -> IntStream.of(o.hops(i)).max().orElseThrow() == o.worstHops()).findFirst().orElseThrow();
-}
-Topologies drawOverlays(List<Overlay> overlays) {
-    var picture = Topologies.of("Ways to link the same nodes")
-            .subtitle("the value starts at the filled node; each number shows how many hops it takes to reach that node");
-    for (var o : overlays) picture.add(o.name(), o.links() + " links", o.places(), o.edges(), o.hops(mostRemote(o)));
-    return picture;
-}
-Matrix costTable(List<Overlay> overlays) {
-    var table = Matrix.of("What one broadcast costs on each overlay", "overlay")
-            .subtitle("100 ms per hop; ✓ means the fewest possible messages, at most 200 ms, at most 5 neighbours");
-    for (var o : overlays) {
-        var run = oneValue(o, mostRemote(o), Flood::new).run();
-        table.cell(o.name(), "messages", run.sent("Gossip") == o.size() - 1, "" + run.sent("Gossip"))
-                .cell(o.name(), "worst latency", millisToReachAll(run) <= 200, millisToReachAll(run) + " ms")
-                .cell(o.name(), "neighbours of the busiest node", o.degree() <= 5, "" + o.degree());
-    }
-    return table;
-}
-
 // %%
 int nodeCount = 25;
 var overlays = List.of(Overlay.line(nodeCount), Overlay.grid(nodeCount),
@@ -374,7 +289,7 @@ drawOverlays(overlays)
 // Now we flood each one from its filled node, and measure the broadcast's *latency*: the time until the last node has the value.
 
 // %%
-costTable(overlays)
+costTable(overlays, Flood::new)
 
 // %% [markdown]
 // The line, the tree and the star tie, because each connects all nodes without a cycle. Such an overlay is a **spanning tree**, and it
@@ -421,18 +336,6 @@ small
 // half of those are reads, which cause none. So the grid's 56 messages will count as 28 per request, and a tree's 24 as 12. Both are few
 // enough. But the grid's eight hops take 800 ms, so we also need a diameter of about five or less.
 
-// %% jupyter={"source_hidden": true}
-// Helper: a table that compares load tests with three targets
-Matrix scoreboard(Map<String, LoadResult> results, int messages, int median, int maximum) {
-    var table = Matrix.of("Which designs meet all three targets?", "design")
-            .subtitle("targets: below %d messages per request, %d ms median, %d ms maximum".formatted(messages, median, maximum));
-    results.forEach((name, r) -> table
-            .cell(name, "messages per request", r.messagesPerRequest() < messages, "%.1f".formatted(r.messagesPerRequest()))
-            .cell(name, "median latency", r.medianLatency() < median, "%.0f ms".formatted(r.medianLatency()))
-            .cell(name, "maximum latency", r.slowestLatency() < maximum, "%.0f ms".formatted(r.slowestLatency())));
-    return table;
-}
-
 // %%
 LoadTest challenge(Supplier<? extends Node<?>> node) {
     return workload("broadcast", node).nodes(25).rate(100).latency(ms(100));
@@ -462,13 +365,7 @@ scoreboard(floods, 30, 400, 600)                             // the three target
 
 // %% jupyter={"source_hidden": true}
 // Drawing: three values that share one message
-sketch("Three values share one message", "client", "n0", "n1").subtitle("responses to the client are not drawn")
-        .icon("client", "person")
-        .arrow("client", "n0", "Broadcast(7)", "0 ms: n0 stores 7, and starts a timer.")
-        .arrow("client", "n0", "Broadcast(8)", "150 ms: 8 joins the batch.")
-        .arrow("client", "n0", "Broadcast(9)", "300 ms: so does 9.")
-        .arrow("n0", "n1", "Gossip(7, 8, 9)", "400 ms: the timer goes off, and n0 sends all three.")
-        .follow("7").mark("Gossip(7, 8, 9)", "one message, but the 7 is 400 ms late")
+oneBatch()
 
 // %% [markdown]
 // This is **batching**. `Ticking` is a flood that batches at every node. A new value waits in `fresh`, together with the name of its
@@ -659,20 +556,6 @@ grade("05-spreader", Spreader.class)
 // ### 8 · How long should a batch wait?
 //
 // Each point on this line is one load test of the star. Its label says how long a batch waits.
-
-// %% jupyter={"source_hidden": true}
-// Helper: tradeOff(millis, results), which plots messages against latency
-Chart tradeOff(List<Integer> millis, List<LoadResult> results) {
-    var chart = chart("Messages against latency, for different waits").subtitle("25 nodes, 100 ms per hop, 100 requests a second")
-            .x("maximum latency (ms)").y("messages per request").yFrom(0).xFrom(0)
-            .line("Ticking", results.stream().mapToDouble(LoadResult::slowestLatency).toArray(),
-                    results.stream().mapToDouble(LoadResult::messagesPerRequest).toArray())
-            .mark(600, "limit of 3d").mark(2_000, "limit of 3e");
-    for (int i = 0; i < results.size(); i++) {
-        chart.label(results.get(i).slowestLatency(), results.get(i).messagesPerRequest(), "wait " + millis.get(i) + " ms");
-    }
-    return chart;
-}
 
 // %%
 var waitMillis = Stream.of(0, 25, 50, 100, 200, 400, 800).sorted().toList();
