@@ -7,6 +7,7 @@
 // different data.
 
 // %% tags=["setup"]
+import static distsys.figures.BroadcastExitTestFigures.*;
 import static distsys.figures.ReliableBroadcastFigures.*;
 import distsys.algo.broadcast.*;
 import distsys.algo.broadcast.Talk.*;
@@ -24,13 +25,7 @@ lesson("06-crash-broadcast-faults", "0.1")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a flood meets a short partition
-var missed = cluster(2, SimpleFlood::new).with(1, () -> new Teller(Overlay.line(2), 0, 2, new Telling(ms(200), 0, 7)))
-        .names("n0", "n1", "Ann").client("Bob", bob -> { bob.pause(ms(550)); bob.call(bob.node(1), new Read(1), seconds(1)); })
-        .latency(constant(ms(50))).partition(ms(180), ms(480), 0, 2).run();
-missed.spaceTime().rows("Ann", "n0", "n1", "Bob").withoutFields().follow("7").between(ms(150), ms(680))
-        .without(e -> Set.of("Now", "Wake").contains(e.type()))
-        .violation(e -> e.kind() == Kind.DELIVER && e.type().equals("ReadOk"), "still no 7")
-        .saying(text -> MessageText.of(text).type()).title("The network is back, but Ann's 7 never reaches n1")
+sevenNeverArrives()
 
 // %% [markdown]
 // These nodes flood, as in lesson 05. n0 passes Ann's value on just once, and that message is lost. In this last session of the crash
@@ -49,14 +44,6 @@ missed.spaceTime().rows("Ann", "n0", "n1", "Bob").withoutFields().follow("7").be
 // How much damage can a partition do? In fly.io's challenge [3c](https://fly.io/dist-sys/3c/), five nodes get ten requests a second. From
 // second 10 to second 20, the nemesis splits them into two groups, and loses every message between those. Then the partition **heals**, and
 // after ten quiet seconds, every node is asked for its values.
-
-// %% jupyter={"source_hidden": true}
-// Helper: finalCounts(result), how many values each node reports in its last read
-List<Integer> finalCounts(LoadResult result) {
-    var reads = result.history().operations().stream().filter(o -> o.f().equals("read") && o.output() instanceof List).toList();
-    long last = reads.stream().mapToLong(o -> o.calledAt()).max().orElse(0);
-    return reads.stream().filter(o -> o.calledAt() > last - seconds(1).toNanos()).map(o -> ((List<?>) o.output()).size()).sorted().toList();
-}
 
 // %%
 var plain = workload("broadcast", SimpleFlood::new)          // lesson 05's flood
@@ -101,12 +88,7 @@ predict(question, "", "immediately", "within 2 s",
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a value is lost once, and sent again
-sketch("Each node is responsible for a value until the next one acknowledges it", "n0", "n1", "n2")
-        .arrow("n0", "n1", "value 7", "n0 passes the value on.").arrow("n1", "n0", "I have it", "n1 acknowledges it, and takes over.")
-        .lostArrow("n1", "n2", "value 7", "n1 passes the value on, and sets a timer.")
-        .arrow("n1", "n2", "value 7 again", "The timer goes off, and n1 has heard nothing, so it retries.")
-        .arrow("n2", "n1", "I have it", "n2 acknowledges the value, and the retries end.")
-        .follow("7").mark("n1", "n1 owes n2 the 7 until step 5")
+oneRetry()
 
 // %% [markdown]
 // n0's job is done at step 2, long before the value is everywhere. No node has to watch over the whole journey, as long as each looks after
@@ -169,20 +151,6 @@ class Resender extends Node<Talk> {
 //
 // Let's run the same five steps on this class, with an outage between n1 and n2. Make it longer, and n1 simply keeps its debt for longer.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: a cluster whose client gives 7 to n0, and a line of three in which the link from n1 to n2 fails for a while
-Cluster<Node<?>> oneValue(Overlay overlay, Supplier<? extends Node<?>> node) {
-    int n = overlay.size();
-    String[] labels = IntStream.rangeClosed(0, n).mapToObj(i -> i < n ? "n" + i : "client").toArray(String[]::new);
-    return cluster(n, node).with(1, () -> new Teller(overlay, 0, n, new Telling(ms(300), 0, 7)))
-            .names(labels).latency(constant(ms(50))).events(20_000);
-}
-Run<Node<?>> lineWithOutage(Supplier<? extends Node<?>> node, Duration length) {
-    var outage = new Fault.Cut(ms(400), ms(400).plus(length), List.of(1), List.of(2), true);
-    return oneValue(Overlay.line(3), node).fault(outage).run(seconds(5));
-}
-boolean reachesAll(Run<?> run) { return Spread.of(run.trace(), 3).complete().isPositive(); }
-
 // %%
 var retried = lineWithOutage(() -> new Resender(ms(400)),    // the retry interval
         ms(350));                                            // the length of the outage
@@ -216,51 +184,13 @@ retried.timeline().rows("n0", "n1", "n2").between(ms(300), ms(1_400))
 // Back to your guess. The partition separates 12 nodes of the grid, the *west*, from 13, the *east*. We follow one value that is sent
 // before it begins, and one from each side while it lasts. Watch how soon the lines reach the top once it has healed.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: a run with a partition from 5 s on, and its time to heal in seconds
-var grid = Overlay.grid(25);
-int[] west = IntStream.concat(IntStream.range(0, 12), IntStream.of(25)).toArray();      // with their client, node 25
-Spread threeValues(Supplier<? extends Node<?>> node, Duration length) {
-    var run = cluster(25, node)
-            .with(1, () -> new Teller(grid, 0, 12, new Telling(seconds(3), 0, 1), new Telling(seconds(9), 6, 3)))
-            .with(1, () -> new Teller(grid, 12, 25, new Telling(seconds(7), 20, 2)))
-            .latency(constant(ms(100))).partition(seconds(5), length.plusSeconds(5), west).run(length.plusSeconds(20)).orThrow();
-    return Spread.of(run.trace(), 25);
-}
-double timeToHeal(Spread spread, Duration healed) {
-    if (!spread.lost().isEmpty()) return Double.POSITIVE_INFINITY;
-    return spread.values().stream().filter(value -> spread.told(value).compareTo(healed) < 0)
-            .mapToDouble(value -> spread.everywhere(value).minus(healed).toMillis() / 1e3).reduce(0, Math::max);
-}
-
-// %% jupyter={"source_hidden": true}
-// Helper: a chart of how far each of the three values has spread
-Chart healing(Supplier<? extends Node<?>> node, Duration length) {
-    Spread spread = threeValues(node, length);
-    double healed = 5 + length.toMillis() / 1e3, needed = timeToHeal(spread, length.plusSeconds(5));
-    boolean complete = Double.isFinite(needed);
-    double end = healed + (complete ? Math.max(5, needed + 1) : 15);
-    double[] times = IntStream.rangeClosed(0, 400).mapToDouble(i -> i * end / 400).toArray();
-    var chart = chart(complete ? "The last node catches up %.1f s after the partition heals".formatted(needed)
-                    : "Values are still missing 15 s after the partition has healed")
-            .subtitle("three values on a 5 × 5 grid, 100 ms per hop")
-            .x("time (s)").y("nodes that have the value (%)").yFrom(0).yTo(100).mark(5, "partition").mark(healed, "healed");
-    var labels = List.of("sent at 3 s", "sent at 7 s, east", "sent at 9 s, west");
-    for (int value : spread.values()) {
-        double[] share = Arrays.stream(times).map(t -> 100 * spread.share(value, ms(Math.round(1_000 * t)))).toArray();
-        chart.line(labels.get(value - 1), times, share);
-    }
-    return chart;
-}
-
 // %%
 healing(() -> new Resender(seconds(1)),     // the retry interval
         seconds(10))                        // the length of the partition
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from that run
-reveal(question, timeToHeal(threeValues(() -> new Resender(seconds(1)), seconds(10)), seconds(15)) <= 2
-        ? "within 2 s" : "about 10 s, as long as the partition lasted")
+reveal(question, howSoon(() -> new Resender(seconds(1))))
 
 // %% [markdown]
 // During the partition, a value reaches the nodes on its own side, and then its line stays flat. But the nodes at the border keep retrying,
@@ -321,6 +251,7 @@ lineWithOutage(() -> new Resender(ms(400)), ms(350)).touch()
 
 // %% tags=["check"]
 {
+    var missed = shortPartition();
     var lastRead = missed.trace().ofKind(Kind.DELIVER).stream().filter(e -> e.type().equals("ReadOk")).toList().getLast();
     assert lastRead.time() > ms(480).toNanos() && lastRead.message().list("messages").isEmpty() : lastRead;
     assert missed.sent("Gossip") == 1 && Spread.of(missed.trace(), 2).lost().equals(List.of(7)) : "the 7 is sent once, and lost";
@@ -333,7 +264,7 @@ lineWithOutage(() -> new Resender(ms(400)), ms(350)).touch()
     assert Spread.of(retried.crashing("n1", ms(600), ms(650)).trace(), 3).complete().isZero() : "a restart loses the 7";
     for (var length : List.of(seconds(10), ms(10_450), seconds(60))) {
         var s = threeValues(() -> new Resender(seconds(1)), length);
-        assert grid.worstHops() == 8 && timeToHeal(s, length.plusSeconds(5)) <= 1.8 : length;
+        assert GRID.worstHops() == 8 && timeToHeal(s, length.plusSeconds(5)) <= 1.8 : length;
         for (int t = 11; t < 15; t++) assert s.share(3, seconds(t)) == 12 / 25.0 && s.share(2, seconds(t)) == 13 / 25.0 : t;
     }
     assert threeValues(SimpleFlood::new, seconds(10)).lost().size() == 2 : "a plain flood never heals";
@@ -363,27 +294,6 @@ assert trial().startsWith("3 nodes") : trial();
 // back-off**. The doubling usually stops at a longest wait, the **cap**. In the chart, a node has one value for a dead neighbour, and each
 // point is a retry.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: the seconds at which n0 sends to its dead neighbour, and a chart of the waits between them
-double[] attempts(Duration first, Duration cap) {
-    var run = cluster(2, () -> new Retrying(first, cap.compareTo(first) < 0 ? first : cap))
-            .with(1, () -> new Teller(Overlay.line(2), 0, 2, new Telling(seconds(2), 0, 7))).crash(1, seconds(1)).run(seconds(60));
-    return run.events().stream().filter(e -> e.kind() == Kind.SEND && e.type().equals("Gossip")).mapToDouble(e -> e.time() / 1e9).toArray();
-}
-Chart backOff(Duration first, Duration cap) {
-    var chart = chart("The longer the waits may grow, the fewer messages a dead neighbour costs")
-            .x("time since the first attempt (s)").y("wait before this retry (s)").yFrom(0);
-    var labels = List.of("no back-off", "doubling, cap " + cap.toSeconds() + " s", "doubling, no cap");
-    var caps = List.of(first, cap, seconds(3_600));
-    for (int i = 0; i < 3; i++) {
-        double[] sent = attempts(first, caps.get(i));
-        double[] times = Arrays.stream(sent).skip(1).map(time -> time - sent[0]).toArray();
-        double[] waits = IntStream.range(1, sent.length).mapToDouble(k -> sent[k] - sent[k - 1]).toArray();
-        chart.points(labels.get(i), times, waits).number(labels.get(i), sent.length + " messages");
-    }
-    return chart;
-}
-
 // %%
 knob("cap (s)", 1, 16, cap -> backOff(ms(250), seconds(cap))).at(4)
 
@@ -407,10 +317,7 @@ knob("cap (s)", 1, 16, cap -> backOff(ms(250), seconds(cap))).at(4)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: one node asks another what it has missed
-sketch("A node says what it has, and gets back what it lacks", "n1", "n0").things("7 8 9").holds("n1", "8").holds("n0", "7 8 9")
-        .arrow("n1", "n0", "Digest(8)", "n1 picks n0 as its partner, and lists the values that it has.")
-        .arrow("n0", "n1", "Gossip(7, 9)", "n0 compares the list with its own set, and sends the rest.")
-        .mark("Gossip(7, 9)", "just the gaps, and no list of debts")
+oneDigest()
 
 // %% [markdown]
 // Such a summary of what a node has is a **digest**. Every node sends one at regular intervals, the *period*, to a partner that it picks at
@@ -495,27 +402,6 @@ healing(() -> new Reconciler(seconds(1), false),     // the period; flood as wel
 // Which repair should you choose? Partitions are rare, so what you pay nearly all the time is the traffic on a healthy network. We measure
 // that in one run, and the time to heal in a second run with a ten-second partition.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: the two runs of a method, and a table of their results
-record Repair(String name, Spread healthy, Spread parted) {}
-Repair repair(String name, Supplier<? extends Node<?>> node) {
-    var busy = cluster(25, node).with(1, () -> Teller.steady(grid, 0, 12, ms(400), 0, 40))
-            .with(1, () -> Teller.steady(grid, 12, 25, ms(400), 1_000, 40)).latency(uniform(ms(50), ms(100))).withoutFields();
-    return new Repair(name, Spread.of(busy.run(seconds(40)).orThrow().trace(), 25),
-            Spread.of(busy.partition(seconds(5), seconds(15), west).run(seconds(40)).orThrow().trace(), 25));
-}
-Grid repairTable(List<Repair> repairs) {
-    var table = Grid.of("What does each repair cost?", "runs of 40 s, with 80 values in the first 16 s; 5 × 5 grid, 50–100 ms per hop")
-            .heads("method", List.of("messages per value", "characters per value", "time to heal"));
-    for (Repair r : repairs) {
-        int lost = r.parted().lost().size();
-        var cells = Stream.of("%.0f".formatted(r.healthy().messages() / 80.0), "%,.0f".formatted(r.healthy().bytes() / 80.0),
-                lost > 0 ? "never: " + lost + " values lost" : "%.1f s".formatted(timeToHeal(r.parted(), seconds(15))));
-        table = table.row(r.name(), cells.map(Grid.Cell::of).toList());
-    }
-    return table;
-}
-
 // %%
 var repairs = List.of(
         repair("flood only", SimpleFlood::new),
@@ -552,34 +438,6 @@ repairTable(repairs)
 //
 // Five designs compete. `Hub` and `BatchingHub` are the two stars from lesson 05, and both retry. Under load, the others use that lesson's
 // `tree4`. The last column adds a partition to the load test, since 3d demands that too.
-
-// %% jupyter={"source_hidden": true}
-// Helpers: the three tests of a design, and words for their results
-record Entrant(String name, LoadResult small, LoadResult large, LoadResult largeParted) {}
-Entrant enter(String name, Supplier<? extends Node<?>> node) {
-    var large = workload("broadcast", node).nodes(25).rate(100).latency(ms(100)).topology("tree4");
-    return new Entrant(name, workload("broadcast", node).nodes(5).rate(10).nemesis(seconds(10), "partition").run(),
-            large.run(), large.nemesis(seconds(10), "partition").run());
-}
-boolean meets(LoadResult r, double messages, double median, double maximum) {
-    return r.isValid() && r.messagesPerRequest() < messages && r.medianLatency() < median && r.slowestLatency() < maximum;
-}
-String figures(LoadResult r) { return "%.1f · %.0f ms · %.0f ms".formatted(r.messagesPerRequest(), r.medianLatency(), r.slowestLatency()); }
-String losses(LoadResult r) { return r.isValid() ? "nothing lost" : (int) r.number("workload", "lost-count") + " lost"; }
-
-// %% jupyter={"source_hidden": true}
-// Helper: a table of the designs and the challenges that they meet
-Matrix scoreboard(List<Entrant> entrants) {
-    var table = Matrix.of("Which design meets which challenge?", "design").subtitle("3d: messages per request · median · maximum latency");
-    for (Entrant e : entrants) {
-        boolean frugal = meets(e.large(), 20, 1_000, 2_000);
-        table.cell(e.name(), "3c", e.small().isValid(), losses(e.small()))
-                .cell(e.name(), "3d", meets(e.large(), 30, 400, 600), figures(e.large()))
-                .cell(e.name(), "3e", frugal, frugal ? "met" : "missed")
-                .cell(e.name(), "25 nodes and a partition", e.largeParted().isValid(), losses(e.largeParted()));
-    }
-    return table;
-}
 
 // %%
 var entrants = List.of(
@@ -803,9 +661,7 @@ grade("06-steadfast", Steadfast.class)
 
 // %% jupyter={"source_hidden": true} tags=["helper"]
 // Drawing: the recorded run
-var incident = replay(Incident.text());
-incident.withArguments().numbered().withFields().between(ms(950).toNanos(), ms(3_950).toNanos()).byStep()
-        .title("The incident: find the value, the event and the cause")
+theIncident()
 
 // %% [markdown]
 // **Configurations.** The two tables below compare six configurations of the same 25 nodes, on a healthy day and on a day with a ten-second
@@ -819,50 +675,12 @@ incident.withArguments().numbered().withFields().between(ms(950).toNanos(), ms(3
 //   partition, the time to heal must be at most 10 s. Again, choose the configuration with the fewest messages.
 
 // %% jupyter={"source_hidden": true} tags=["helper"]
-// Helpers: the cluster in which the configurations are measured, and the columns of the tables
-Cluster<Node<?>> field(Supplier<? extends Node<?>> node) {
-    var grid = Overlay.grid(25);
-    return cluster(25, node).with(1, () -> Teller.steady(grid, 0, 12, ms(400), 0, 40))
-            .with(1, () -> Teller.steady(grid, 12, 25, ms(400), 1_000, 40))
-            .latency(uniform(ms(50), ms(100))).until(seconds(40));
-}
-Spread watched(Cluster<Node<?>> cluster) {
-    return cluster.seeds(1, 1).map(run -> Spread.of(run.trace(), 25)).getFirst();
-}
-DoubleColumn numbers(String name, List<Spread> days, ToDoubleFunction<Spread> value) {
-    return DoubleColumn.create(name, days.stream().mapToDouble(value).map(v -> Math.rint(100 * v) / 100).toArray());
-}
-double[] delays(Spread day) {
-    return day.values().stream().mapToDouble(v -> day.everywhere(v).minus(day.told(v)).toMillis() / 1e3).sorted().toArray();
-}
+// Table: the six configurations on a healthy day
+healthyDayTable()
 
 // %% jupyter={"source_hidden": true} tags=["helper"]
-// The six configurations, and the first table. AntiEntropy is the library's version of Reconciler.
-var configurations = new LinkedHashMap<String, Supplier<? extends Node<?>>>();
-configurations.put("A  retry, every 1 s", Retrying::new);
-configurations.put("B  retry, 0.25–8 s", () -> new Retrying(ms(250), seconds(8)));
-configurations.put("C  anti-entropy, 0.25 s", () -> AntiEntropy.alone(ms(250)));
-configurations.put("D  anti-entropy, 1 s", () -> AntiEntropy.alone(seconds(1)));
-configurations.put("E  flood + anti-entropy, 0.5 s", () -> AntiEntropy.behindFlood(ms(500)));
-configurations.put("F  flood + anti-entropy, 4 s", () -> AntiEntropy.behindFlood(seconds(4)));
-
-int[] firstHalf = IntStream.concat(IntStream.range(0, 12), IntStream.of(25)).toArray();
-var healthyDays = configurations.values().stream().map(node -> watched(field(node))).toList();
-var cutDays = configurations.values().stream().map(node -> watched(field(node).partition(seconds(5), seconds(15), firstHalf))).toList();
-StringColumn names() { return StringColumn.create("configuration", configurations.keySet().toArray(String[]::new)); }
-Table.create("A healthy day: 80 values in 16 s, seed 1").addColumns(names(),
-        numbers("messages per value", healthyDays, day -> day.messages() / 80.0),
-        numbers("characters per value", healthyDays, day -> day.bytes() / 80.0),
-        numbers("time to reach all: median (s)", healthyDays, day -> delays(day)[40]),
-        numbers("slowest (s)", healthyDays, day -> delays(day)[79]))
-
-// %% jupyter={"source_hidden": true} tags=["helper"]
-// The second table
-Table.create("A day with a cut from 5 s to 15 s: the same values, seed 1").addColumns(names(),
-        numbers("messages per value", cutDays, day -> day.messages() / 80.0),
-        numbers("values lost", cutDays, day -> day.lost().size()),
-        numbers("time to heal (s)", cutDays, day -> day.values().stream().filter(v -> day.told(v).compareTo(seconds(15)) < 0)
-                .mapToDouble(v -> day.everywhere(v).toMillis() / 1e3 - 15).max().orElseThrow()))
+// Table: the same configurations on a day with a cut
+cutDayTable()
 
 // %% [markdown]
 // Put your answers in the next cell. Round fractional results to two decimal places. Identify the cause by its name and each configuration
@@ -915,8 +733,7 @@ grade("06-exit", MyExitTest.class)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the end of the incident
-incident.withArguments().numbered().withFields().between(ms(3_400), ms(3_950))
-        .title("The network has healed, and messages cross between the two sides again")
+endOfIncident()
 
 // %% [markdown]
 // #### In writing: the root cause
@@ -973,9 +790,10 @@ incident.withArguments().numbered().withFields().between(ms(3_400), ms(3_950))
 
 // %% tags=["check"]
 {
+    var healthyDays = healthyDays();
     var cost = healthyDays.stream().map(day -> Math.round(day.messages() / 80.0)).toList();
     assert cost.get(0) == 112 && cost.get(4) == 87 && cost.get(5) == 60 && delays(healthyDays.get(5))[79] <= 0.6 : cost;
-    var heal = cutDays.stream().map(day -> timeToHeal(day, seconds(15))).toList();
+    var heal = cutDays().stream().map(day -> timeToHeal(day, seconds(15))).toList();
     assert Math.abs(heal.get(0) - 0.5) < 0.05 && Math.abs(heal.get(5) - 0.7) < 0.01 : heal;
     assert Math.abs(heal.get(5) - heal.get(4) - 0.14) < 0.01 : heal;
 }
@@ -987,37 +805,6 @@ incident.withArguments().numbered().withFields().between(ms(3_400), ms(3_950))
 // explanation and a run that readers can step through. It works offline, so you can send it to anyone. Put your name between the empty
 // quotes, and rewrite the explanations in your own words. If you have written `Steadfast`, set `mine` to `Steadfast::new`. Because it
 // acknowledges each message, it misses the target of 3e, and the page will say so.
-
-// %% jupyter={"source_hidden": true}
-// Helper: smallStory(node), a run of five nodes with a partition from 1 s to 3 s
-Run<Node<?>> smallStory(Supplier<? extends Node<?>> node) {
-    var five = Overlay.grid(5);
-    return cluster(5, node).with(1, () -> new Teller(five, 0, 2, new Telling(ms(300), 0, 1), new Telling(ms(1_400), 1, 2)))
-            .with(1, () -> new Teller(five, 2, 5, new Telling(ms(1_700), 4, 3))).names("n0", "n1", "n2", "n3", "n4", "west", "east")
-            .latency(uniform(ms(10), ms(40))).partition(seconds(1), seconds(3), 0, 1, 5).seed(4).run(seconds(6));
-}
-
-// %% jupyter={"source_hidden": true}
-// Helper: withResults(page, node), which tests the node and adds the results to the page
-distsys.see.Showpiece withResults(distsys.see.Showpiece page, Supplier<? extends Node<?>> node) {
-    Entrant e = enter("mine", node);
-    LoadResult r = e.large();
-    var story = smallStory(node);
-    int missing = Spread.of(story.trace(), 5).lost().size();
-    return page.target("3c", "values in a partition", losses(e.small()), "none may be lost", e.small().isValid())
-            .target("3d", "messages per request", "%.1f".formatted(r.messagesPerRequest()), "below 30", r.messagesPerRequest() < 30)
-            .target("3d", "median latency", "%.0f ms".formatted(r.medianLatency()), "below 400 ms", r.medianLatency() < 400)
-            .target("3d", "maximum latency", "%.0f ms".formatted(r.slowestLatency()), "below 600 ms", r.slowestLatency() < 600)
-            .target("3e", "messages · median · maximum", figures(r), "below 20 · 1 s · 2 s", meets(r, 20, 1_000, 2_000))
-            .target("3d with a partition", "values", losses(e.largeParted()), "none may be lost", e.largeParted().isValid())
-            .words("How it was measured", """
-                    In virtual time, seed 1. 3c: 5 nodes, 10 requests a second for 20 s, with a partition from 10 s to 20 s. 3d and 3e: \
-                    25 nodes, 100 ms per hop, 100 requests a second, half of them reads. The last target adds a partition to that run.""")
-            .chart(healing(node, seconds(10)))
-            .run(story.spaceTime().withArguments().withFields().between(seconds(1), seconds(6)).byStep()
-                    .subtitle("seed 4; value 1 was broadcast before the partition")
-                    .title("A partition from 1 s to 3 s: by 6 s, " + (3 - missing) + " of 3 values have reached every node"));
-}
 
 // %%
 Supplier<Node<?>> mine = () -> new Reconciler(seconds(2), true);
