@@ -23,32 +23,14 @@ lesson("16-snapshots", "0.1")
 //
 // A bank has four branches, each holding 100 crowns (the local currency), and the branches keep sending each other money. The first branch
 // wants to know how much money there is, so it asks the others and adds up their answers. (The library's class `Branch` makes the
-// transfers.)
-
-// %% jupyter={"source_hidden": true}
-// Helpers: a branch that simply asks the others for their balances, and a bank of four branches
-class Asking extends Branch {
-    record HowMuch() {}
-    record Balance(int crowns) {}
-    int sum;
-
-    @Override protected void begin() { sum = balance(); broadcast(new HowMuch()); }
-    @Override protected void heard(NodeId from, Object message) {
-        if (message instanceof Balance(int crowns)) sum += crowns;
-        else send(from, new Balance(balance()));
-    }
-    @Override protected void marker(NodeId from) { }
-    @Override protected void money(NodeId from, int crowns) { }
-}
-<B extends Branch> Cluster<B> bank(Supplier<B> branch) { return cluster(4, branch).latency(uniform(ms(1), ms(40))).withoutFields(); }
-int moneyInBank = Branch.total(bank(() -> new Bank(100, 0)).run().nodes());
+// transfers, and `Asking` is a branch that counts in this way.)
 
 // %%
 double[] sums = bank(Asking::new).fifo().seeds(1, 500)
         .measure("crowns", run -> run.node(0).sum).values("crowns");
 Chart.histogram("What the first branch counts by asking the others", sums, 20)
         .subtitle(sums.length + " runs").x("crowns counted").y("runs")
-        .mark(moneyInBank, "in the bank")
+        .mark(moneyInBank(), "in the bank")
 
 // %% [markdown]
 // The bank has 400 crowns in every run, but the first branch hardly ever arrives at that total. Some crowns left the sender before it was
@@ -102,12 +84,7 @@ predict(question, "", "3", "4", "6", "12")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: one channel, with a transfer on each side of the marker
-sketch("The marker divides a channel into before and after", "A", "B")
-        .subtitle("A starts with 100 crowns; B has already recorded its own balance")
-        .holds("A", "records 70").holds("B", "records 30 in flight")
-        .arrow("A", "B", "30 crowns", "These are in neither recorded balance, so B records them as in flight.")
-        .arrow("A", "B", "marker", "A records its 70 crowns and sends the marker. B stops recording the channel.")
-        .arrow("A", "B", "10 crowns", "These are part of A's recorded 70, so B does not record them.")
+markerDividesChannel()
 
 // %% [markdown]
 // ### The rules
@@ -175,22 +152,19 @@ class RingBranch extends Node<Object> {
     NodeId next() { return members().get((id().index() + 1) % size()); }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: a ring of branches, what its snapshot holds, and how to show it
+// %% [markdown]
+// `ring` connects such branches, one for each payment. The other two methods collect what they have recorded.
+
+// %%
 Cluster<RingBranch> ring(int balance, Pay... plan) {
     return cluster(plan.length, () -> new RingBranch(balance, List.of(plan)))
-            .names(Arrays.copyOf("A B C D E F G H".split(" "), plan.length)).latency(constant(ms(10))).fifo();
+            .names(letters(plan.length)).latency(constant(ms(10))).fifo();
 }
-int inFlight(List<RingBranch> ring) { return ring.stream().flatMap(b -> b.channel.stream()).mapToInt(crowns -> crowns).sum(); }
-int total(List<RingBranch> ring) { return inFlight(ring) + ring.stream().mapToInt(b -> b.recorded == null ? 0 : b.recorded).sum(); }
+int total(List<RingBranch> ring) {
+    return crownsRecorded(ring, branch -> branch.recorded, branch -> branch.channel);
+}
 String snapshot(Run<RingBranch> run) {
-    var balances = IntStream.range(0, run.nodes().size())
-            .mapToObj(i -> (char) ('A' + i) + " has " + Objects.toString(run.node(i).recorded, "not recorded")).toList();
-    return "The snapshot: " + String.join(", ", balances) + ", in flight " + inFlight(run.nodes()) + "; total " + total(run.nodes());
-}
-ClusterView cards(Run<RingBranch> run) {
-    return run.view().row("balance", "balance").row("recorded balance", "{recorded} | not yet").row("recorded channel", "{channel} | empty")
-            .label("Transfer", "{crowns} crowns").subtitle("a ring of branches");
+    return inWords(run.nodes(), branch -> branch.recorded, branch -> branch.channel);
 }
 
 // %% [markdown]
@@ -258,25 +232,6 @@ example().spaceTime().withArguments().toScale().title(snapshot(example()))
 // In a ring, each branch has only one incoming channel. That channel brings its first marker, so only the initiator can record anything
 // in flight. If every branch has a channel to every other, it must keep track of each channel separately. The library's `Bank` does that.
 
-// %% jupyter={"source_hidden": true}
-// Helper: withCut(run), a diagram of a bank from just before its snapshot on, with the cut and the recorded balances
-SpaceTime withCut(Run<Bank> run) {
-    var records = new ArrayList<Event>();                          // at each branch, the start of the snapshot or its first marker
-    for (Event e : run.events()) {
-        boolean triggers = e.kind().runsHandler() && (e.type().equals("Begin") || e.type().equals("Marker"));
-        if (triggers && records.stream().noneMatch(first -> first.node().equals(e.node()))) records.add(e);
-    }
-    long from = records.getFirst().time() - ms(10).toNanos();
-    long to = run.trace().ofKind(Kind.DELIVER).stream().filter(e -> e.type().equals("Marker")).toList().getLast().time();
-    var picture = run.spaceTime().without(e -> e.kind() == Kind.LOG).between(from, to + ms(2).toNanos())
-            .cut(records.stream().mapToLong(Event::seq).toArray())
-            .saying(text -> text.startsWith("Marker") ? "marker" : text.replaceAll("\\D", "") + " crowns");
-    for (Event e : records) picture = picture.mark(e.seq(), "records " + run.node(e.node().index()).part().crowns());
-    int total = Branch.total(run.nodes()), held = Branch.balances(run.nodes());
-    return picture.title("The snapshot finds " + total + " crowns: " + held + " in the branches and " + (total - held) + " in flight")
-            .subtitle("the cut joins the points at which the branches record their balances");
-}
-
 // %%
 var three = cluster(3, () -> new Bank(100, 8))         // crowns, transfers
         .latency(uniform(ms(5), ms(20))).fifo().seed(4854).withoutFields().run();
@@ -304,19 +259,9 @@ reveal(question, "" + busy.fifo().run().sent("Marker"))
 // The total is right, but *when* was the bank in the recorded state? Take two branches with one crown each. A starts a snapshot. Then they
 // give each other their crowns, A slightly earlier than B.
 
-// %% jupyter={"source_hidden": true}
-// Helper: withPayments(run), a diagram that points at the payments
-SpaceTime withPayments(Run<RingBranch> run) {
-    var picture = run.spaceTime().toScale().title(snapshot(run));
-    for (Event e : run.trace().ofKind(Kind.SEND)) {
-        if (e.type().equals("Transfer")) picture = picture.mark(e.seq(), "pays at " + e.time() / 1_000_000 + " ms");
-    }
-    return picture;
-}
-
 // %%
 var two = ring(1, new Pay(1, 8), new Pay(1, 12)).run();
-withPayments(two)
+withPayments(two).title(snapshot(two))
 
 // %% [markdown]
 // In the snapshot A still has its crown, and B's crown is in flight. Now look at the run. There, A gave its crown away at 8 ms, and B did
@@ -326,7 +271,7 @@ withPayments(two)
 
 // %%
 var swapped = ring(1, new Pay(1, 12), new Pay(1, 8)).run();
-withPayments(swapped)
+withPayments(swapped).title(snapshot(swapped))
 
 // %% [markdown]
 // Each branch sends and receives the same messages in the same order as before, so neither can tell the two runs apart, and the snapshot
