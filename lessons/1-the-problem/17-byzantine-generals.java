@@ -10,6 +10,7 @@ import static distsys.Lab.*;
 import static distsys.figures.ByzantineFigures.*;
 import distsys.algo.byzantine.*;
 import distsys.see.Grid;
+import distsys.see.StateTimeline;
 
 lesson("17-byzantine-generals", "0.1")
 
@@ -167,34 +168,21 @@ class General extends Node<Object> {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: siege(n, order, lies), a run of n generals; decisions(run) of its loyal lieutenants; draw(run)
-String nameOf(int general) { return general == 0 ? "commander" : "L" + general; }
+// %% [markdown]
+// `siege` runs an army of such generals, `decisions` lists what its loyal lieutenants decide, and `draw` shows how they got there.
+
+// %%
 Run<General> siege(int n, Order order, Map<String, Order> lies) {
-    String[] names = IntStream.range(0, n).mapToObj(i -> nameOf(i)).toArray(String[]::new);
-    return cluster(n, () -> new General(order, new TreeMap<>(lies))).names(names).latency(constant(ms(5))).run();
+    return cluster(n, () -> new General(order, new TreeMap<>(lies))).names(ranks(n))
+            .latency(constant(ms(5))).run();
 }
 List<Order> decisions(Run<General> run) {
-    return run.nodes().stream().skip(1).filter(g -> g != null && !g.traitor && g.decision != null).map(g -> g.decision).toList();
+    return run.nodesOf(General.class).stream()
+            .filter(g -> !g.traitor && g.decision != null)
+            .map(g -> g.decision).toList();
 }
-String words(Collection<Order> orders) { return orders.stream().map(Order::name).collect(Collectors.joining(", ")).toLowerCase(); }
-boolean agree(List<Order> decisions) { return Set.copyOf(decisions).size() < 2; }
-distsys.see.StateTimeline draw(Run<General> run) {
-    var bars = run.timeline().between(ms(0), ms(19)).subtitle("violet: traitors and lies; only relays to L1 are drawn")
-            .title("The loyal lieutenants decide: " + words(decisions(run)));
-    Duration allHeard = ms(run.sent("Relay") == 0 ? 5 : 10);
-    for (General general : run.nodes()) {
-        String name = nameOf(run.nodes().indexOf(general));
-        if (general.traitor || general.decision == null) bars = bars.bar(name, ms(0), ms(19), general.traitor ? "traitor" : "loyal");
-        else bars = bars.bar(name, allHeard, ms(14), "has " + words(general.values.values()))
-                .bar(name, ms(14), ms(19), general.decision == ATTACK ? "attacks" : "retreats");
-    }
-    return bars.tone("fault", "traitor", "lie").tone("work", "has", "loyal").follow("attacks", "retreats").messages(e -> {
-        if (e.type().equals("Relay") && e.to().index() != 1) return "";
-        General sender = run.node(e.from().index());
-        Order said = e.payload().contains("ATTACK") ? ATTACK : RETREAT;
-        return (said == sender.values.getOrDefault(sender.commander(), sender.plan) ? "" : "lie: ") + words(List.of(said));
-    });
+StateTimeline draw(Run<General> run) {
+    return drawArmy(run, g -> new Mind(g.traitor, g.plan, g.values, g.decision));
 }
 
 // %%
@@ -228,27 +216,11 @@ draw(lyingCommander)
 //
 // With so few messages, we can try everything: either kind of traitor, both orders, and every combination of lies.
 
-// %% jupyter={"source_hidden": true}
-// Helper: everyLie(n), which counts the runs with one traitor among n generals that violate IC1 or IC2
-record Violations(int agreement, int validity, int runs) {
-    public String toString() { return "of %d runs, %d violate agreement and %d violate validity".formatted(runs, agreement, validity); }
-}
-Violations everyLie(int n) {
-    int agreement = 0, validity = 0, runs = 0;
-    for (int traitor = 0; traitor < Math.min(n, 2); traitor++) {            // lieutenants are alike, so L1 stands for any of them
-        int first = traitor + 1;                                            // he sends to this general and to all later ones
-        for (Order order : Order.values()) for (int choices = 0; choices < 1 << (n - first); choices++, runs++) {
-            var lies = new TreeMap<String, Order>();
-            for (int to = first; to < n; to++) lies.put(nameOf(traitor) + " to " + nameOf(to), Order.values()[choices >> (to - first) & 1]);
-            List<Order> decided = decisions(siege(n, order, lies));
-            if (!agree(decided)) agreement++;
-            if (traitor > 0 && decided.stream().anyMatch(d -> d != order)) validity++;
-        }
-    }
-    return new Violations(agreement, validity, runs);
-}
-
 // %%
+Violations everyLie(int n) {
+    return tryEveryLie(n, Order.values(),
+            (order, lies) -> decisions(siege(n, order, lies)));
+}
 for (int n : List.of(3, 4)) System.out.println(n + " generals: " + everyLie(n));
 
 // %% [markdown]
@@ -264,13 +236,6 @@ ruleSwitch(2, () -> siege(4, RETREAT, Map.of("commander to L1", ATTACK)))
 // %% [markdown]
 // Our model has no lost or late messages. What if the network does lose some? In this run all four generals are loyal, but the order to L1
 // is lost. At the deadline he relays *retreat*, and is outvoted. Click another message to lose it too.
-
-// %% jupyter={"source_hidden": true}
-// Helper: lose(run, from, to), the same run without the message from one general to another
-Run<General> lose(Run<General> run, String from, String to) {
-    return run.trace().ofKind(Kind.SEND).stream().filter(e -> e.from().name().equals(from) && e.to().name().equals(to))
-            .findFirst().map(e -> run.losing(e.seq())).orElse(run);
-}
 
 // %%
 var oneLost = lose(siege(4, ATTACK, Map.of()), "commander", "L1");
@@ -378,39 +343,11 @@ predict(question, "", "5", "6", "7", "no number is enough")
 // <!-- reveal -->
 
 // %% jupyter={"source_hidden": true}
-// Helper: failures(n, m), in how many of 40 runs m traitors among n generals make the library's OM(m) violate IC1 or IC2
-int failures(int n, int m) {
-    var coin = Keyed.stream(1, m, n);
-    var strategies = new ArrayList<Council.Traitor>(Collections.nCopies(7, (truth, to) -> coin.chance(0.5)));
-    strategies.addAll(List.of((truth, to) -> !truth.attack(), (truth, to) -> to % 2 == 0, (truth, to) -> to > n / 2));
-    int failed = 0;
-    for (int first : List.of(0, 1)) for (boolean order : List.of(true, false)) for (var lies : strategies) {
-        var outcome = Council.hold(n, m, IntStream.range(first, first + m).boxed().toList(), order, OralMessages::new, lies);
-        boolean disobeyed = first > 0 && outcome.attacks().containsValue(!order);
-        if (!outcome.isUnited() || disobeyed) failed++;
-    }
-    return failed;
-}
-
-// %% jupyter={"source_hidden": true}
 // Table: failed runs by the numbers of traitors and generals
-var sizes = IntStream.rangeClosed(3, 10).boxed().toList();
-Grid.Cell cellFor(int n, int m) {
-    if (n < m + 2) return Grid.Cell.of("–");
-    int failed = failures(n, m);
-    return failed == 0 ? Grid.Cell.of("none found") : Grid.Cell.broken(failed + " of 40", failed + " runs violate IC1 or IC2");
-}
-Grid frontier() {
-    var grid = Grid.of("Runs in which OM(m) violates agreement or validity", "a sample of 40 runs per cell; –: fewer than two are loyal")
-            .heads("traitors", sizes.stream().map(n -> n + " generals").toList());
-    for (int m : List.of(1, 2, 3)) grid = grid.row("m = " + m, sizes.stream().map(n -> cellFor(n, m)).toList());
-    return grid;
-}
 frontier()
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction: the smallest army for which the sample has no failure
-int smallestArmy(int m) { return sizes.stream().filter(n -> n >= m + 2 && failures(n, m) == 0).findFirst().orElse(-1); }
 reveal(question, smallestArmy(2) < 0 ? "no number is enough" : "" + smallestArmy(2))
 
 // %% [markdown]
@@ -471,41 +408,6 @@ var twoTraitors = siege(7, ATTACK, Map.of(
 // Messages fill the tree from left to right, and votes go the other way. L6 told L5 *retreat*, but three others report that he said
 // *attack*. So this branch counts as *attack*, by 3 to 2. The table has a row for each branch. Where a lieutenant reports on himself,
 // that is his own message of round 2.
-
-// %% jupyter={"source_hidden": true}
-// Helper: tree(me, traitors, lies), one lieutenant's messages and votes in the library's OM(2)
-String vote(List<Boolean> values) {
-    int yes = Collections.frequency(values, true), no = values.size() - yes;
-    return yes > no ? "attack, " + yes + " to " + no : "retreat, " + no + " to " + yes;
-}
-Object tree(int me, List<Integer> traitors, Council.Traitor lies) {
-    var told = new HashMap<List<Integer>, Boolean>();
-    Council.hold(7, 2, traitors, true, post -> new Lieutenant() {
-        final Lieutenant loyal = new OralMessages(post);
-        public void heard(Letter letter) { if (post.me() == me) told.put(letter.path(), letter.attack()); loyal.heard(letter); }
-        public boolean attacks() { return loyal.attacks(); }
-    }, lies);
-    if (told.isEmpty()) return "L" + me + " is not one of the loyal lieutenants";
-    var others = IntStream.range(1, 7).filter(g -> g != me).boxed().toList();
-    var results = new ArrayList<>(List.of(told.get(List.of(0))));
-    var rows = new TreeMap<String, List<Grid.Cell>>();
-    for (int about : others) {
-        var values = others.stream().map(g -> told.get(g == about ? List.of(0, about) : List.of(0, about, g))).toList();
-        var cells = new ArrayList<Grid.Cell>();
-        for (int i = 0; i < others.size(); i++) {
-            String word = values.get(i) ? "attack" : "retreat";
-            cells.add(traitors.contains(others.get(i)) ? Grid.Cell.broken(word + " !", "") : Grid.Cell.of(word));
-        }
-        cells.add(Grid.Cell.kept(vote(values), ""));
-        results.add(vote(values).startsWith("attack"));
-        rows.put("What did L" + about + " say?", cells);
-    }
-    var grid = Grid.of("L" + me + " decides: " + vote(results),
-                    "the commander told him to " + (results.getFirst() ? "attack" : "retreat") + "; red, with !: from a traitor")
-            .heads("", Stream.concat(others.stream().map(g -> "L" + g + " reports"), Stream.of("majority")).toList());
-    for (String row : rows.keySet()) grid = grid.row(row, rows.get(row));
-    return grid;
-}
 
 // %%
 List<Integer> traitors = List.of(0, 6);                // 0 is the commander
