@@ -32,57 +32,6 @@ lesson("57-memcache", "0.1")
 // That sounds safe: every change is followed by a delete. Let's try it with one reader, one writer and one key, whose value changes from 0
 // to 1. Nothing crashes and no message is lost; the reader's set is merely slow.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: race(cache, writeAt, setDelay), a run with one reader and one writer; isStale(nodes), whether cache and database disagree
-class Scripted extends Web implements ClientNode {
-    record Act(int at) {}
-    final int writeAt;                                                      // negative for a reader
-    Scripted(int writeAt) { this.writeAt = writeAt; }
-    @Override protected void start() { if (writeAt < 0) read(1); else after(ms(writeAt), new Act(writeAt)); }
-    @Override protected void receive(NodeId from, Object msg) { if (msg instanceof Act) write(1); else super.receive(from, msg); }
-}
-Run<Node<?>> race(Supplier<Cache> cache, int writeAt, int setDelay) {
-    var site = cluster(1, () -> new Database(ms(0))).with(1, cache).with(1, () -> new Scripted(-1)).with(1, () -> new Scripted(writeAt))
-            .names("database", "cache", "reader", "writer").latency(constant(ms(2)));
-    return (setDelay > 0 ? site.fault(new Fault.Late(ms(0), seconds(1), "Put", ms(setDelay))) : site).run(ms(200));
-}
-interface Inspectable { Long value(int key); }
-Long cached(Node<?> cache) {
-    return cache instanceof PlainCache plain ? plain.value(1) : cache instanceof LeaseCache leasing ? leasing.value(1)
-            : cache instanceof Inspectable other ? other.value(1) : null;
-}
-boolean isStale(List<Node<?>> nodes) {
-    return cached(nodes.get(1)) instanceof Long value
-            && nodes.stream().anyMatch(node -> node instanceof Database database && value != database.value(1));
-}
-
-// %% jupyter={"source_hidden": true}
-// Helper: drawRace(run), the messages of such a run in words, and how it ends
-SpaceTime drawRace(Run<Node<?>> run) {
-    boolean tokens = !(run.node(1) instanceof PlainCache);
-    Long value = cached(run.node(1));
-    Predicate<Event> set = e -> e.kind() == Kind.DELIVER && e.type().equals("Put");
-    var arrivals = run.trace().ofKind(Kind.DELIVER).stream().map(e -> e.type()).toList();
-    var picture = run.spaceTime().rows("reader", "cache", "database", "writer").withoutFields().byStep()
-            .without(e -> e.type().equals("Deleted") || e.type().equals("Act")).subtitle("one key; each message takes at least 2 ms")
-            .title("At the end the database has 1, and the cache has " + (value == null ? "nothing" : value));
-    if (isStale(run.nodes())) picture = picture.violation(set, "stores the old value");
-    else if (value == null && arrivals.indexOf("Put") > arrivals.indexOf("Delete")) {
-        picture = picture.mark(e -> e.kind() == Kind.DELIVER && e.type().equals("Delete"), "invalidates the token").mark(set, "rejected");
-    }
-    return picture.saying(message -> {
-        String number = message.replaceAll(".*value=(\\d+).*", "$1");
-        String token = tokens ? message.replaceAll(".*token=(\\d+).*", ", token $1") : "";
-        return switch (Event.typeOf(message)) {
-            case "Miss" -> "miss" + token;
-            case "Value" -> "value " + number;
-            case "Put" -> "set " + number + token;
-            case "Update" -> "update to 1";
-            default -> Event.typeOf(message).toLowerCase();
-        };
-    });
-}
-
 // %%
 int writeAt = 8, setDelay = 10;                     // ms
 var slowSet = race(PlainCache::new, writeAt, setDelay);
@@ -116,18 +65,7 @@ drawRace(slowSet)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a read that misses, and a write (after figure 1 of the paper)
-sketch("The web servers do the work: caches never talk to each other", "cache1 cache2", "reader writer", "database")
-        .icon("reader writer", "person")
-        .subtitle("a sketch of a read that misses, and then a write; the key k hashes to cache1")
-        .role("reader writer", "web server").role("cache1 cache2", "memcached").role("database", "MySQL")
-        .holds("cache1", "in charge of k, m, …").holds("cache2", "in charge of j, n, …").holds("database", "all data, on disk")
-        .arrow("reader", "cache1", "get k", "The reader hashes the key to find its cache, and asks it. A hit would end the read here.")
-        .arrow("cache1", "reader", "miss", "The cache does not have k.")
-        .arrow("reader", "database", "query", "The reader queries the database.")
-        .arrow("database", "reader", "value", "The database returns the value.")
-        .arrow("reader", "cache1", "set k", "The reader fills the cache, so later gets are hits.")
-        .arrow("writer", "database", "update", "A writer changes the database, and waits until the change is committed.")
-        .arrow("writer", "cache1", "delete k", "Then it deletes the cached copy. The next reader misses and fetches the new value.")
+lookAsideCache()
 
 // %% [markdown]
 // Steps 1 to 5 are a read, and steps 6 and 7 a write. This is a **look-aside cache**, or *cache-aside*: the cache does not fetch anything
@@ -305,45 +243,49 @@ predict(question, "", "once", "about 13 times", "about 600 times")
 // %% [markdown]
 // ### Measure it
 //
-// Readers arrive at random times. We edit the post again and again, and count the queries that each refill takes.
+// A `Crowd` of readers arrives at random times. An `Editor` edits the post again and again, and we count the queries that each refill
+// takes.
 //
 // <!-- reveal -->
 
-// %% jupyter={"source_hidden": true}
-// Helpers: a Crowd of readers, an Editor, and queriesPerRefill(cache, reads per second, ms per query)
+// %%
 class Crowd extends WebServer {
     final int perSecond, posts;
     Crowd(int perSecond, int posts) { this.perSecond = perSecond; this.posts = posts; }
-    @Override protected void start() { after(random().exponential(seconds(1).dividedBy(perSecond)), "next"); }
+    @Override protected void start() {
+        after(random().exponential(seconds(1).dividedBy(perSecond)), "next");
+    }
     @Override protected void receive(NodeId from, Object msg) {
-        if (msg.equals("next")) { read(random().nextInt(posts)); start(); } else super.receive(from, msg);
+        if (msg.equals("next")) { read(random().nextInt(posts)); start(); }
+        else super.receive(from, msg);
     }
 }
 class Editor extends WebServer {
-    final int every;
+    final int every;                               // ms
     Editor(int every) { this.every = every; }
     @Override protected void start() { after(ms(every), "next"); }
     @Override protected void receive(NodeId from, Object msg) {
-        if (msg.equals("next")) { write(0); start(); } else super.receive(from, msg);
+        if (msg.equals("next")) { write(0); start(); }
+        else super.receive(from, msg);
     }
-}
-double queriesPerRefill(Supplier<Cache> cache, int perSecond, int queryMs) {
-    int refills = 15, every = 60 + 2 * queryMs, cores = 1_000;
-    var run = cluster(1, () -> new Database(ms(queryMs))).with(1, cache).with(1, () -> new Crowd(perSecond, 1))
-            .with(1, () -> new Editor(every)).machine(0, Machine.cores(cores)).latency(constant(micros(200)))
-            .withoutFields().events(10_000_000).run(ms(refills * every)).orThrow();
-    return ((Database) run.node(0)).queries() / (double) refills;
 }
 
 // %%
+double queriesPerRefill(Supplier<Cache> cache, int perSecond, int queryMs) {
+    int refills = 15, every = 60 + 2 * queryMs, cores = 1_000;
+    var run = cluster(1, () -> new Database(ms(queryMs))).with(1, cache)
+            .with(1, () -> new Crowd(perSecond, 1)).with(1, () -> new Editor(every))
+            .machine(0, Machine.cores(cores)).latency(constant(micros(200)))
+            .withoutFields().events(10_000_000).run(ms(refills * every)).orThrow();
+    return ((Database) run.node(0)).queries() / (double) refills;
+}
 int readsPerSecond = 600, queryMs = 20;
 double herd = queriesPerRefill(TokenCache::new, readsPerSecond, queryMs);
 System.out.println("%.1f queries per refill, on average".formatted(herd));
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from that measurement with its original numbers
-double measured = queriesPerRefill(TokenCache::new, 600, 20);
-reveal(question, measured < 4 ? "once" : measured < 90 ? "about 13 times" : "about 600 times")
+reveal(question, herdInWords(queriesPerRefill(TokenCache::new, 600, 20)))
 
 // %% [markdown]
 // The first reader misses and queries the database. For the next 20 ms the cache is still empty, so every reader that arrives does the
@@ -358,23 +300,11 @@ reveal(question, measured < 4 ? "once" : measured < 90 ? "about 13 times" : "abo
 //
 // The chart compares our `TokenCache` with the library's `LeaseCache`, which follows these two rules.
 
-// %% jupyter={"source_hidden": true}
-// Helper: herdChart(ms per query, reads per second, …), with and without leases
-Chart herdChart(int queryMs, int... perSecond) {
-    int[] rates = Arrays.stream(perSecond).sorted().toArray();
-    double[] xs = Arrays.stream(rates).asDoubleStream().toArray();
-    Function<Supplier<Cache>, double[]> queries =
-            cache -> Arrays.stream(rates).mapToDouble(rate -> queriesPerRefill(cache, rate, queryMs)).toArray();
-    return chart("How many queries does it take to refill one key?").subtitle("a query takes " + queryMs + " ms; mean of 15 refills")
-            .x("reads per second").y("database queries per refill").xFrom(0).yFrom(0)
-            .line("a token for every miss", xs, queries.apply(TokenCache::new))
-            .line("one lease at a time", xs, queries.apply(() -> new LeaseCache(seconds(10))))
-            .paper("1 + read rate × query time", xs, Arrays.stream(xs).map(rate -> 1 + rate * queryMs / 1000).toArray());
-}
-
 // %%
-herdChart(20,                   // ms per query
-        150, 300, 600, 900)     // reads per second
+int perQuery = 20;                                 // ms
+herdChart(perQuery, List.of(150, 300, 600, 900),   // reads per second
+        rate -> queriesPerRefill(TokenCache::new, rate, perQuery),
+        rate -> queriesPerRefill(() -> new LeaseCache(seconds(10)), rate, perQuery))
 
 // %% [markdown]
 // If every miss gets a token, the herd grows with the key's popularity. With one lease at a time, a refill takes one query, however many
@@ -467,36 +397,31 @@ grade("57-lease", MyCache.class)
 // make up 20% of a cache's requests. The cache that inherits this key might collapse too, and then the next.
 //
 // So the load must go to machines that have nothing else to do. Facebook keeps about 1% of its caches idle, as the **gutter**. A web
-// server that gets no response from a cache asks the gutter instead, and fills it after a miss.
+// server that gets no response from a cache asks the gutter instead, and fills it after a miss. For simplicity, our `Stranded` readers
+// notice the crash immediately.
 
-// %% jupyter={"source_hidden": true}
-// Helper: gutterChart(reads per second, posts, the time of the crash in ms); for simplicity, readers notice the crash immediately
+// %%
 class Stranded extends Crowd {
-    final int crashAt;
-    final boolean hasGutter;
-    Stranded(int perSecond, int posts, int at, boolean gutter) { super(perSecond, posts); crashAt = at; hasGutter = gutter; }
+    final int crashAt;                             // ms
+    final boolean hasGutter;                       // the gutter is node 2
+    Stranded(int perSecond, int posts, int crashAt, boolean hasGutter) {
+        super(perSecond, posts);
+        this.crashAt = crashAt;
+        this.hasGutter = hasGutter;
+    }
     boolean cacheIsDead() { return now().toMillis() >= crashAt; }
-    @Override NodeId cache() { return members().get(cacheIsDead() && hasGutter ? 2 : 1); }
-    @Override void read(int key) { if (cacheIsDead() && !hasGutter) send(database(), new Query(key, 0)); else super.read(key); }
-}
-Chart gutterChart(int perSecond, int posts, int crashAt) {
-    var chart = chart("The load on the database when a cache dies").x("time (ms)").y("database queries per second").yFrom(0)
-            .subtitle("%d posts, %,d reads a second; the cache starts empty".formatted(posts, perSecond));
-    double[] edges = IntStream.rangeClosed(0, crashAt / 100 + 5).mapToDouble(i -> 100 * i).toArray();
-    return chart.steps("no gutter", edges, load(perSecond, posts, crashAt, false))
-            .steps("gutter", edges, load(perSecond, posts, crashAt, true)).mark(crashAt, "the cache dies");
-}
-double[] load(int perSecond, int posts, int crashAt, boolean gutter) {      // queries per second, in each 100 ms
-    double[] rate = new double[crashAt / 100 + 5];
-    var run = cluster(1, () -> new Database(ms(20))).with(2, () -> new LeaseCache(seconds(10)))
-            .with(1, () -> new Stranded(perSecond, posts, crashAt, gutter)).machine(0, Machine.cores(1_000))
-            .latency(constant(micros(200))).crash(1, ms(crashAt)).withoutFields().run(ms(100 * rate.length - 1));
-    for (Event e : run.trace().ofKind(Kind.SEND)) if (e.type().equals("Query")) rate[(int) (e.time() / 100_000_000)] += 10;
-    return rate;
+    @Override NodeId cache() {
+        return members().get(cacheIsDead() && hasGutter ? 2 : 1);
+    }
+    @Override void read(int key) {
+        if (cacheIsDead() && !hasGutter) send(database(), new Query(key, 0));
+        else super.read(key);
+    }
 }
 
 // %%
-gutterChart(3_000, 26, 400)     // reads per second, posts, time of the crash in ms
+gutterChart(Stranded::new,
+        3_000, 26, 400)         // reads per second, posts, time of the crash in ms
 
 // %% [markdown]
 // Without the gutter, the database takes the full 3,000 reads a second. With it, each of the 26 posts is fetched just once. Those 26
@@ -509,20 +434,25 @@ gutterChart(3_000, 26, 400)     // reads per second, posts, time of the crash in
 // ## 7 · Several clusters: every delete must arrive
 //
 // Our argument for leases assumed that every delete arrives. What if one does not? Here is the run of section 2 again, in which the reader
-// finishes before the writer starts. Click a message to lose it.
+// finishes before the writer starts. `InTurn` plays both parts. Click a message to lose it.
 
-// %% jupyter={"source_hidden": true}
-// Helper: calm, that run with its nodes in the order of our first picture
+// %%
 class InTurn extends WebServer implements ClientNode {
     record Edit() {}
     @Override NodeId database() { return members().get(2); }
-    @Override protected void start() { if (id().index() == 0) read(1); else after(ms(12), new Edit()); }
-    @Override protected void receive(NodeId from, Object msg) { if (msg instanceof Edit) write(1); else super.receive(from, msg); }
+    @Override protected void start() {
+        if (id().index() == 0) read(1); else after(ms(12), new Edit());
+    }
+    @Override protected void receive(NodeId from, Object msg) {
+        if (msg instanceof Edit) write(1); else super.receive(from, msg);
+    }
 }
-var calm = cluster(1, InTurn::new).with(1, TokenCache::new).with(1, () -> new Database(ms(0))).with(1, InTurn::new)
-        .names("reader", "cache", "database", "writer").latency(constant(ms(2))).run(ms(200));
 
 // %%
+var calm = cluster(1, InTurn::new).with(1, TokenCache::new)
+        .with(1, () -> new Database(ms(0))).with(1, InTurn::new)
+        .names("reader", "cache", "database", "writer")
+        .latency(constant(ms(2))).run(ms(200));
 calm.touch().fields("values").check("no stale value remains", r -> !isStale(r.nodes()))
         .label("Value", "value {value}").label("Put", "set {value}")
         .saying(message -> Event.typeOf(message).toLowerCase())
@@ -546,39 +476,8 @@ calm.touch().fields("values").check("no stale value remains", r -> !isStale(r.no
 // and sends the deletes to all clusters. If the update was committed, its deletes are on record, whatever happens to the writer.
 
 // %% jupyter={"source_hidden": true}
-// Helper: journey(hops), a sketch whose boxes can be grouped into clusters and regions
-record Hop(String from, String to, String label, String sentence) {}
-class Relay extends Node<Object> {
-    record Turn(int n) {}
-    record Arrow(int n) {}
-    final transient List<Hop> hops;
-    Relay(List<Hop> hops) { this.hops = hops; }
-    @Override protected void start() {
-        for (int n = 0; n < hops.size(); n++) if (hops.get(n).from().equals(id().name())) after(ms(1 + 10 * n), new Turn(n));
-    }
-    @Override protected void receive(NodeId from, Object msg) {
-        for (NodeId peer : peers()) if (msg instanceof Turn(int n) && hops.get(n).to().equals(peer.name())) send(peer, new Arrow(n));
-    }
-}
-ClusterView journey(Hop... hops) {
-    String[] names = Stream.of(hops).flatMap(hop -> Stream.of(hop.from(), hop.to())).distinct().toArray(String[]::new);
-    var drawn = view(cluster(names.length, () -> new Relay(List.of(hops))).names(names).latency(constant(ms(5))).run().trace());
-    for (int n = 0; n < hops.length; n++) drawn = drawn.label("Arrow n=" + n, hops[n].label()).note("Arrow n=" + n, hops[n].sentence());
-    return drawn.timers().rows().routine("Turn").until("Arrow n=" + (hops.length - 1)).diagram();
-}
-
-// %% jupyter={"source_hidden": true}
 // Drawing: how a delete reaches every cluster of a region
-journey(new Hop("writer", "database", "update k", "The update names the key to invalidate. Both are committed together."),
-        new Hop("writer", "cacheA", "delete k", "The writer deletes k in its own cluster, so that its next read sees its write."),
-        new Hop("database", "mcsqueal", "commit log", "mcsqueal finds the key in the commit log, even if the writer has crashed."),
-        new Hop("mcsqueal", "cacheA", "delete k", "It sends the delete to every cluster. A duplicate does no harm."),
-        new Hop("mcsqueal", "cacheB", "delete k", "Until this delete arrives, cluster B can still serve the old value."))
-        .tiers("writer cacheA", "database mcsqueal", "cacheB").icon("writer", "person")
-        .role("writer", "web server").role("cacheA cacheB", "memcached").role("database", "MySQL").role("mcsqueal", "reads the log")
-        .region("cluster A", "writer cacheA").region("shared storage", "database mcsqueal").region("cluster B", "cacheB")
-        .title("In a region, deletes come from the database's commit log")
-        .subtitle("a sketch of one region with two clusters, A and B")
+deletesFromTheLog()
 
 // %% [markdown]
 // If deletes are lost, mcsqueal can replay them from the log, because repeating a delete does no harm. It can also pack many deletes into
@@ -601,16 +500,7 @@ journey(new Hop("writer", "database", "update k", "The update names the key to i
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a delete that overtakes its update
-journey(new Hop("primary", "cache", "delete k", "The delete arrives quickly, while the update is still on its way to the replica."),
-        new Hop("cache", "reader", "miss, token", "A reader misses. Its token is issued after the delete, so it is valid."),
-        new Hop("replica", "reader", "value 0", "The reader queries the local replica, which still has 0."),
-        new Hop("reader", "cache", "set 0", "The cache accepts the token, and stores 0."),
-        new Hop("primary", "replica", "update to 1", "The update arrives, but no further delete follows. The cache keeps 0."))
-        .tiers("primary", "cache replica", "reader").icon("reader", "person")
-        .role("primary replica", "ends with 1").role("cache", "ends with 0: stale").role("reader", "web server")
-        .region("master region", "primary").region("remote region", "cache replica reader")
-        .title("A delete that overtakes its update leaves a stale value, even with leases")
-        .subtitle("a sketch of a design that Facebook avoids; the primary has just changed k from 0 to 1")
+overtakingDelete()
 
 // %% [markdown]
 // The lease cannot help. It protects a reader whose token was issued *before* the delete, and this token was issued after it. We need the
@@ -630,18 +520,7 @@ journey(new Hop("primary", "cache", "delete k", "The delete arrives quickly, whi
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a write from a remote region
-journey(new Hop("web", "cache", "set marker", "Before writing k, the web server sets a marker for k."),
-        new Hop("web", "primary", "update k", "It sends the update to the master region, naming both k and the marker for invalidation."),
-        new Hop("web", "cache", "delete k", "It deletes k in its own cluster."),
-        new Hop("cache", "web", "miss, marker", "Ann reloads. Her web server misses k, and finds the marker."),
-        new Hop("web", "primary", "query", "So it queries the distant primary, which is slower but up to date."),
-        new Hop("primary", "replica", "replicate", "Later the update reaches the replica."),
-        new Hop("replica", "cache", "delete both", "The local mcsqueal deletes k and the marker. Misses go to the replica again."))
-        .tiers("cache", "web replica", "primary")
-        .role("web", "Ann's web server").role("cache", "memcached").role("replica primary", "MySQL")
-        .region("remote region", "web cache replica").region("master region", "primary")
-        .title("A remote marker sends readers to the master region until the replica has caught up")
-        .subtitle("a sketch; markers really live in separate caches, which the whole region shares")
+remoteMarker()
 
 // %% [markdown]
 // Markers make such stale reads unlikely, not impossible: a marker can be evicted, or be removed by one write while a second is still in
@@ -739,8 +618,8 @@ journey(new Hop("web", "cache", "set marker", "Before writing k, the web server 
 // - Take a shift in [the incident room](../7-incident-room/80-missing-orders.ipynb). This lesson will help you with one of its outages.
 // - Make `WebServer` delete the key first, and update the database when `Deleted` arrives. What does the model checker find?
 // - In `queriesPerRefill`, give the database 2 cores instead of 1,000. What happens to the two curves in section 4?
-// - Use `MyCache` instead of `LeaseCache` in `herdChart`, and then in `search`. For the search, it must implement `Inspectable`, as
-//   `TokenCache` does, and you need `.clock(1)`, because it reads the time.
+// - Use `MyCache` instead of `LeaseCache` in the call of `herdChart`, and then in `search`. For the search, it must implement
+//   `Inspectable`, as `TokenCache` does, and you need `.clock(1)`, because it reads the time.
 
 // %% [markdown]
 // ### Appendix: three more questions from the paper
@@ -806,10 +685,11 @@ journey(new Hop("web", "cache", "set marker", "Before writing k, the web server 
     assert base.with(1, Reader::new).with(1, () -> new Variant(true)).always("fresh", fresh).hasViolation() : "delete first";
     assert base.with(2, () -> new Variant(false)).always("fresh", fresh).hasViolation() : "set instead of delete";
 
-    assert herd > 11.5 && herd < 14.5 && measured == herd : herd;
+    assert herd > 11.5 && herd < 14.5 && queriesPerRefill(TokenCache::new, 600, 20) == herd : herd;
     assert queriesPerRefill(TokenCache::new, 150, 20) < 6 : "a smaller herd";
     for (int rate : List.of(150, 900)) assert queriesPerRefill(() -> new LeaseCache(seconds(10)), rate, 20) == 1 : rate;
-    double[] without = load(3_000, 26, 400, false), with = load(3_000, 26, 400, true);
+    double[] without = queryRates(() -> new Stranded(3_000, 26, 400, false), 400);
+    double[] with = queryRates(() -> new Stranded(3_000, 26, 400, true), 400);
     assert without[7] > 2_500 && without[7] < 3_500 && with[7] == 0 && with[4] == 260 && with[0] == 260 : Arrays.toString(with);
     assert !isStale(calm.nodes()) && calm.trace().ofKind(Kind.SEND).stream().filter(e -> isStale(calm.losing(e.seq()).nodes()))
             .map(e -> e.type()).toList().equals(List.of("Updated", "Delete")) : "the puzzle";
