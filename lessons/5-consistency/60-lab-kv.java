@@ -55,20 +55,7 @@ loseFirstReply(cafe(Listing::new).latency(constant(ms(5))).seed(78).run()).logs(
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the architecture
-sketch("Every request goes through Raft’s log before it gets a reply", "client", "store0 store1 store2", "raft0 raft1 raft2")
-        .icon("client", "person")
-        .subtitle("each server has a store and a Raft; server 1 leads")
-        .role("store0 store1 store2", "you write this").role("raft0 raft2", "follower").role("raft1", "leader")
-        .holds("client", "numbers its requests").holds("store0 store1 store2", "the map").holds("raft0 raft1 raft2", "log on disk")
-        .arrow("client", "store1", "request", "The client sends a numbered request to the leader’s store.")
-        .arrow("store1", "raft1", "propose", "The store proposes it as a command, and changes nothing yet.")
-        .arrow("raft1", "raft0", "replicate", "Raft copies the new log entry to one follower…")
-        .arrow("raft1", "raft2", "replicate", "…and to the other. Once a majority has stored it, it is committed.")
-        .arrow("raft1", "store1", "applied", "Raft hands the committed command back, and the store executes it.")
-        .arrow("store1", "client", "reply", "Only now does the client get its reply.")
-        .arrow("raft0", "store0", "applied", "A follower learns of the commit from the leader’s next message, and executes the command.")
-        .arrow("raft2", "store2", "applied", "So does the other follower.")
-        .mark("reply", "Only after the commit")
+storeOnRaft()
 
 // %% [markdown]
 // Your store will be a subclass of a Raft. We start with ours, `RaftReplica`, so that any bug you meet is in the store. Arrows 1, 2 and 5
@@ -145,42 +132,6 @@ void ann(Client client) {
 }
 Cluster<Node<?>> cafe(Supplier<? extends Node<?>> store) {
     return cluster(3, store).client("Ann", client -> ann(client)).until(seconds(2));
-}
-
-// %% jupyter={"source_hidden": true}
-// Helpers: what a client read, whether the run is linearizable, and the same run without its first reply
-String lastRead(Run<?> run) {
-    return run.history().operations().stream().filter(call -> call.f().equals("get") && call.isOk())
-            .map(call -> "“" + String.valueOf(call.output()).trim() + "”").reduce((_, later) -> later).orElse("nothing");
-}
-boolean hasTwo(Run<?> run) { return lastRead(run).contains("coffee coffee"); }
-String verdict(Run<?> run) {
-    var result = check(run.history(), linearizable(keyValue()));
-    return result.passes() ? "linearizable" : result.text().startsWith("Not") ? "not linearizable" : "undecided";
-}
-List<Event> replies(Run<?> run) { return run.trace().ofKind(Kind.SEND).stream().filter(e -> e.type().equals("ClientReply")).toList(); }
-Run<?> loseFirstReply(Run<?> run) { return replies(run).isEmpty() ? run : run.losing(replies(run).getFirst().seq()); }
-
-// %% jupyter={"source_hidden": true}
-// Helpers: pictures of the messages between clients and servers; the checked one points at a wrong read
-String inWords(MessageText message) {
-    if (message.type().equals("NotLeader")) return "not leader";
-    var body = message.part(message.has("call") ? "call" : "answer");
-    String value = body.has("value") ? body.text("value").trim() : "", name = body.type().toLowerCase();
-    if (message.has("call")) return ("#" + message.number("number") + " " + name + " " + value).trim();
-    return body.has("value") ? "“" + value + "”" : name;
-}
-SpaceTime conversation(Run<?> run) {
-    Predicate<Event> isShown = e -> List.of("ClientRequest", "ClientReply", "NotLeader").contains(e.type())
-            || List.of(Kind.CRASH, Kind.RESTART, Kind.CUT, Kind.HEAL).contains(e.kind()) || e.payload().contains("leads term");
-    return run.spaceTime().without(isShown.negate()).saying(text -> inWords(MessageText.of(text))).withoutFields().byStep()
-            .subtitle("each request shows its number; Raft’s own messages are not drawn");
-}
-SpaceTime checkedConversation(Run<?> run) {
-    if (!verdict(run).equals("not linearizable")) return conversation(run);
-    if (!hasTwo(run)) return conversation(run).violation(replies(run).getLast().seq(), "answers with a stale value");
-    var done = replies(run).stream().filter(e -> e.message().text("answer").startsWith("Done")).toList();
-    return conversation(run).mark(done.getFirst().seq(), "adds a coffee").violation(done.getLast().seq(), "adds a second coffee");
 }
 
 // %% [markdown]
@@ -307,14 +258,7 @@ predict(question, "", "never", "less often", "just as often")
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from 100 runs of each store
-long twoCoffees(Supplier<Naive> store) {
-    return cafe(store).crash(0, ms(408)).withoutFields().seeds(1, 100).count("two coffees", run -> hasTwo(run)).hits();
-}
-String compared(long remembering, long naive) {
-    String how = remembering == naive ? "just as often" : remembering == 0 ? "never" : remembering < naive ? "less often" : "more often";
-    return how + ": in " + remembering + " runs, against " + naive + " with Naive";
-}
-reveal(question, compared(twoCoffees(Remembers::new), twoCoffees(Naive::new)))
+reveal(question, compared(twoCoffees(cafe(Remembers::new)), twoCoffees(cafe(Naive::new))))
 
 // %% [markdown]
 // The sessions did not help at all.
@@ -358,7 +302,7 @@ var filtered = cafe(MyStore::new).latency(constant(ms(5))).seed(78).crash(0, ms(
 var answers = replies(filtered).stream().filter(e -> e.node().index() == 1 && e.message().number("number") == 1).toList();
 assert answers.size() == 2 && lastRead(filtered).equals("“coffee”");
 assert filtered.events().stream().anyMatch(e -> e.payload().contains("committed 2:") && e.payload().contains("coffee"));
-assert storePage("", MyStore.class, 1).page().contains("3 of 3 targets met");
+assert storePage("", MyStore.class, asker, 1).page().contains("3 of 3 targets met");
 conversation(filtered).without(e -> e.from() != null && e.from().name().equals("n2") && !e.payload().equals("not leader"))
         .mark(answers.getLast().seq(), "skips the second copy")
         .title("The order is in the log twice, but Ann reads one coffee")
@@ -380,11 +324,7 @@ grade("60-kv-once", MyStore.class)
 // ## 3 · Reads that are never stale
 //
 // A `Get` changes nothing, yet it costs a log entry, and so a disk write on a majority. Why shouldn't the leader simply answer from its own
-// map?
-
-// %% jupyter={"source_hidden": true}
-// Helper: isLeader(server), whether the server believes that it leads; RaftReplica keeps its role private
-boolean isLeader(RaftReplica server) { return distsys.trace.Canon.fields(server).get("role").contains("LEADER"); }
+// map? (`isLeader` tells whether a server believes that it leads.)
 
 // %%
 class FromMemory extends Naive {
@@ -400,25 +340,12 @@ class FromMemory extends Naive {
 // partition cuts the leader off from the other servers, although the clients can still reach all three.
 
 // %% jupyter={"source_hidden": true}
-// Helpers: Ann changes her order before Bob reads it; a partition between n0 and the other servers
-Cluster<Node<?>> changeOfMind(Supplier<Naive> store) {
-    return cluster(3, store).latency(constant(ms(5))).client("Ann", client -> {
-        client.pause(ms(400));
-        ask(client, 1, new Put("order", "tea"));
-        client.pause(ms(600));
-        ask(client, 2, new Put("order", "coffee"));
-    }).client("Bob", client -> {
-        client.pause(ms(1300));
-        ask(client, 1, new Get("order"));
-    }).until(seconds(2));
-}
-Fault isolateN0(java.time.Duration at, java.time.Duration length) {
-    return new Fault.Cut(at, at.plus(length), List.of(0), List.of(1, 2), false);
-}
+// Helper: asker, through which the clients of the next experiments use the method ask
+Asker asker = (client, number, what) -> ask(client, number, what);
 
 // %%
 var cut = isolateN0(ms(500), ms(1500));                // start, length
-var stale = changeOfMind(FromMemory::new).fault(cut).seed(78).run();
+var stale = changeOfMind(FromMemory::new, asker).fault(cut).seed(78).run();
 checkedConversation(stale).follow("tea", "coffee")
         .title("Bob reads " + lastRead(stale) + ": " + verdict(stale))
 
@@ -482,107 +409,8 @@ grade("60-kv-reads", MyStore.class)
 // 46](../4-consensus/46-lab-raft.ipynb), and otherwise keeps ours. It tests them against crashes and partitions, and saves the results as a
 // page that you can share.
 
-// %% jupyter={"source_hidden": true}
-// Helper: stress(store, seeds), which returns the first problem that it finds
-Object stress(Supplier<? extends Node<?>> store, int seeds) {
-    Function<String, Consumer<Client>> guest = name -> client -> {
-        client.pause(ms(250));
-        for (int i = 1; i <= 10; i++) {
-            client.pause(ms(client.random().nextInt(200)));
-            ask(client, i, client.random().chance(0.5) ? new Get("x") : new Append("x", name + i));
-        }
-    };
-    Cluster<Node<?>> crowd = cluster(3, store).client("a", guest.apply("a"));
-    for (String name : List.of("b", "c", "d")) crowd = crowd.client(name, guest.apply(name));
-    crowd = crowd.faults(seed -> distsys.run.Swarm.plan(seed, 3, ms(1500))).withoutFields().until(seconds(4));
-    for (int seed = 1; seed <= seeds; seed++) {
-        var run = crowd.seed(seed).run();
-        if (run.failed()) return run.failure();
-        var result = check(run.history(), linearizable(keyValue()));
-        if (!result.passes()) return result;
-        if (run.history().operations().stream().filter(call -> call.isOk()).count() < 40) return run.history();
-    }
-    return "All %,d histories are linearizable, and each of the %,d calls was answered".formatted(seeds, 40 * seeds);
-}
-
-// %% jupyter={"source_hidden": true}
-// Helpers: onMyRaft(store), and instancesOf(store), which creates its servers
-Class<?> onMyRaft(Class<?> store) { return distsys.kernel.SavedAnswers.rebase(store, RaftReplica.class, "46-raft-persistence"); }
-Supplier<Node<?>> instancesOf(Class<?> store) {
-    return () -> {
-        try {
-            var constructor = store.getDeclaredConstructor();
-            constructor.setAccessible(true);
-            return (Node<?>) constructor.newInstance();
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalArgumentException("Your store needs a constructor that takes no arguments and does not throw.", e);
-        }
-    };
-}
-
-// %% jupyter={"source_hidden": true}
-// Helper: badDay(store), a run in which one leader crashes and the next is cut off
-Run<?> badDay(Supplier<? extends Node<?>> store) {
-    var day = cluster(3, store).latency(constant(ms(5))).seed(78).client("Ann", client -> {
-        client.pause(ms(600));
-        ask(client, 1, new Append("order", "coffee "));
-        client.pause(ms(10));                          // or the two calls would be drawn as overlapping
-        ask(client, 2, new Get("order"));
-        client.pause(ms(Math.max(0, 2000 - client.now().toMillis())));
-        ask(client, 3, new Append("order", "cake "));
-    }).client("Bob", client -> {
-        client.pause(ms(2400));
-        ask(client, 1, new Get("order"));
-    });
-    // Which server leads depends on the Raft, so each fault is aimed by running up to it first.
-    ToIntFunction<Run<?>> leader = run -> run.trace().ofKind(Kind.LOG).stream().filter(e -> e.payload().contains("leads term"))
-            .map(e -> e.node().index()).reduce(0, (_, later) -> later);
-    var crash = ms(replies(day.run(ms(1500))).stream().findFirst().map(e -> e.time() / 1_000_000 - 2).orElse(700L));
-    day = day.crash(leader.applyAsInt(day.run(crash)), crash, crash.plusMillis(600));
-    int bob = 4;
-    return day.partition(ms(1600), ms(2700), leader.applyAsInt(day.run(ms(1600))), bob).run(seconds(5));
-}
-
-// %% jupyter={"source_hidden": true}
-// Helper: storePage(name, store, seeds), which tests the store and reports the results
-distsys.see.Showpiece storePage(String name, Class<?> store, int seeds) {
-    if (seeds < 1) throw new IllegalArgumentException("The page needs at least one run with random faults.");
-    var run = badDay(instancesOf(store));
-    String subject = "My key-value store, on " + (RaftReplica.class.isAssignableFrom(store) ? "the course’s Raft, " : "my own Raft, ");
-    if (run.failed()) {
-        return showpiece(name, subject + "does not run yet").target("Test run", "result", "stopped by an error", "must finish", false)
-                .words("The error", run.failure().toString());
-    }
-    long answered = run.history().operations().stream().filter(call -> call.isOk()).count();
-    Object random = stress(instancesOf(store), seeds);
-    boolean isLinearizable = answered > 0 && verdict(run).equals("linearizable"), isRobust = random instanceof String;
-    boolean survives = answered == 4 && isLinearizable && isRobust;
-    // timeline(…) knows a get only as a read of [key, value].
-    var calls = run.history().operations().stream().map(o -> !o.f().equals("get") ? o
-            : new distsys.trace.Operation(o.index(), o.process(), "read", List.of("order"), o.outcome(), Arrays.asList("order", o.output()),
-                    o.called(), o.returned(), o.calledAt(), o.returnedAt())).toList();
-    var page = showpiece(name, subject + (survives ? "survives a crashed leader and a partition" : "does not pass its tests yet"))
-            .target("Crash and partition", "calls answered", answered + " of 4", "all, by the end of the run", answered == 4)
-            .target("Crash and partition", "history", answered == 0 ? "no replies" : verdict(run), "must be linearizable", isLinearizable)
-            .target("Random faults", "runs", isRobust ? seeds + " of " + seeds + " pass" : "a run fails", "the same two checks", isRobust)
-            .words("How it was tested", """
-                    Three servers keep a café’s order (seed 78). Ann adds a coffee, and the leader crashes just before it can reply. \
-                    From 1.6 s to 2.7 s, a partition cuts off the next leader and Bob. Ann adds a cake, and Bob asks for the order. A \
-                    correct store counts the coffee once, and makes Bob wait rather than show him an outdated order.
-
-                    A history of calls and replies is linearizable if a single server could have produced it. Each random run (seeds 1 \
-                    to %d) has 40 calls, and faults such as crashes, partitions and lost messages. These are tests, not a proof.\
-                    """.formatted(seeds))
-            .picture("The history, checked", isLinearizable
-                    ? timeline(distsys.trace.History.of(calls)).title("What Ann and Bob saw is linearizable")
-                    : check(run.history(), linearizable(keyValue())))
-            .run(conversation(run).title("A crashed leader, then a partition: the last read returns " + lastRead(run)));
-    if (random instanceof distsys.see.Shown failure) return page.picture("The first random run that fails", failure);
-    return isRobust ? page : page.words("The first random run that fails", random.toString());
-}
-
 // %%
-publish(storePage("", onMyRaft(MyStore.class), 10),    // your name; how many runs
+publish(storePage("", onMyRaft(MyStore.class), asker, 10),  // your name; how many runs
         "my-store.html")
 
 // %% [markdown]
@@ -600,11 +428,9 @@ publish(storePage("", onMyRaft(MyStore.class), 10),    // your name; how many ru
 // The next cell starts the three servers, and orders a tea. Its `Put` is called `SET`, because the servers take the commands of Redis, a
 // popular key-value store. (Until you have written `MyStore`, `Naive` stands in.)
 
-// %% jupyter={"source_hidden": true}
-// Helper: myStoreOrNaive(), which is MyStore once you have written it
+// %%
 Class<?> myStoreOrNaive() {
-    var trial = cafe(MyStore::new).seed(78).run();
-    return trial.failed() && trial.failure().toString().contains("not written yet") ? Naive.class : MyStore.class;
+    return isWritten(cafe(MyStore::new)) ? MyStore.class : Naive.class;
 }
 
 // %% tags=["live"] sample="60-start"
@@ -768,17 +594,8 @@ calm.touch().title("Can Ann get two coffees even if no message is lost?")
 //
 // On a network that loses messages at random, it happens regularly:
 
-// %% jupyter={"source_hidden": true}
-// Helper: lossChart(percent), the share of runs with too many coffees
-Chart lossChart(int percent) {
-    var reads = cafe(Naive::new).loss(percent / 100.0).withoutFields().seeds(1, 50).map(run -> lastRead(run));
-    int none = Collections.frequency(reads, "nothing"), one = Collections.frequency(reads, "“coffee”"), more = 50 - none - one;
-    return chart("With %d%% loss, Ann sees more than one coffee in %d of 50 runs".formatted(percent, more)).y("runs").yFrom(0).yTo(50)
-            .bars("runs", new String[] {"one coffee", "more than one", "still waiting after 2 s"}, new double[] {one, more, none});
-}
-
 // %%
-knob("loss (%)", 0, 50, percent -> lossChart(percent)).at(20)
+knob("loss (%)", 0, 50, percent -> lossChart(cafe(Naive::new), percent)).at(20)
 
 // %% [markdown]
 // ### How it works
@@ -830,14 +647,7 @@ knob("loss (%)", 0, 50, percent -> lossChart(percent)).at(20)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: one request in a run of Naive
-calm.view().colour("role").log("log", "{command.what.text} | get", "commitIndex").row("order", "{data.order} | none")
-        .routine("AppendEntries entries=[]").label("AppendEntries entries=[]", "heartbeat").label("AppendEntries", "entry")
-        .label("Appended", "stored").label("ClientRequest", "request {number}").label("ClientReply", "reply {number}")
-        .request("ClientRequest").until("ClientReply").title("The reply waits until a majority has the command").subtitle("Ann’s order")
-        .note("ClientRequest", "Ann sends her order. The leader appends it to its log.")
-        .note("AppendEntries", "The followers append it to theirs, but do not execute it yet.")
-        .note("Appended", "With the first acknowledgement, two of three servers have it. The leader commits and executes it.")
-        .note("ClientReply", "Ann gets her reply. The followers’ maps catch up with the leader’s next message.").diagram()
+oneRequest(calm)
 
 // %% [markdown]
 // <details><summary>Try it: which of the three marked lines in section 1 can we not do without?</summary>
@@ -927,7 +737,7 @@ grade("60-kv-snapshots", MyStore.class)
 // history to be linearizable. The cell shows the first run that fails; a call that ends in `→ ?` never got a reply.
 
 // %%
-stress(MyStore::new, 50)                   // the store, and the number of seeds
+stress(MyStore::new, asker, 50)            // 50 is the number of seeds
 
 // %% [markdown]
 // To see that the test can fail, give it `Naive::new`. Fifty runs will probably miss a bug that shows up once in a thousand, so when your
@@ -1085,13 +895,14 @@ stress(MyStore::new, 50)                   // the store, and the number of seeds
     assert hasTwo(calm.duplicating(order.seq(), ms(5))) : "a duplicate";
     assert checkedConversation(twice).text().contains("a second coffee")
             && !checkedConversation(calm).text().contains("second") : "callout";
-    assert lossChart(0).text().contains(" in 0 of 50") && !lossChart(20).text().contains(" in 0 of 50") : "loss";
+    assert lossChart(cafe(Naive::new), 0).text().contains(" in 0 of 50")
+            && !lossChart(cafe(Naive::new), 20).text().contains(" in 0 of 50") : "loss";
     assert calm.sent("ClientReply") == 2 && twice.history().get(0).returnedAt() < ms(600).toNanos() : "with rule 1 and the pending list";
     assert lastRead(cafe(Naive::new).crash(0, ms(100)).run()).equals("“coffee”") : "with rule 2";
 
     assert lastRead(loseFirstReply(cafe(Remembers::new).latency(constant(ms(5))).seed(78).run())).equals("“coffee”") : "the cure";
-    long naive = twoCoffees(Naive::new);
-    assert naive > 10 && naive == twoCoffees(Remembers::new) : naive;
+    long naive = twoCoffees(cafe(Naive::new));
+    assert naive > 10 && naive == twoCoffees(cafe(Remembers::new)) : naive;
     class Filters extends Naive {                      // the rule of section 2
         final Map<NodeId, ClientReply> sessions = new TreeMap<>();
         @Override ClientReply execute(Wanted c) {
@@ -1100,19 +911,22 @@ stress(MyStore::new, 50)                   // the store, and the number of seeds
             return sessions.get(c.client());
         }
     }
-    assert twoCoffees(Filters::new) == 0 : "filtered when applied";
-    assert stress(Filters::new, 10).toString().startsWith("All") && stress(Naive::new, 10).toString().startsWith("Not lin") : "stress";
+    assert twoCoffees(cafe(Filters::new)) == 0 : "filtered when applied";
+    assert stress(Filters::new, asker, 10).toString().startsWith("All")
+            && stress(Naive::new, asker, 10).toString().startsWith("Not lin") : "stress";
 
     assert lastRead(stale).equals("“tea”") && verdict(stale).equals("not linearizable") : stale.history();
     assert stale.events().stream().anyMatch(e -> e.payload().contains("leads term 2") && e.node().index() == 1) : "n1 leads";
-    var logged = changeOfMind(Naive::new).fault(cut).seed(78).run();
+    var logged = changeOfMind(Naive::new, asker).fault(cut).seed(78).run();
     assert lastRead(logged).equals("“coffee”") && verdict(logged).equals("linearizable") : logged.history();
     assert checkedConversation(stale).text().contains("stale value") && !checkedConversation(logged).text().contains("stale") : "callout";
-    assert lastRead(changeOfMind(Naive::new).partition(ms(500), ms(2500), 0, 4).seed(78).run()).equals("nothing") : "Bob is with n0";
+    assert lastRead(changeOfMind(Naive::new, asker).partition(ms(500), ms(2500), 0, 4).seed(78).run()).equals("nothing")
+            : "Bob is with n0";
 
-    assert lastRead(badDay(Filters::new)).equals("“coffee cake”") && hasTwo(badDay(Naive::new)) : "the crash causes a duplicate";
-    assert !lastRead(badDay(FromMemory::new)).contains("cake") : "the partition exposes a stale read";
-    assert storePage("", Naive.class, 1).text().contains("on the course’s Raft, does not pass") : "the page reports a failure";
+    assert lastRead(badDay(Filters::new, asker)).equals("“coffee cake”")
+            && hasTwo(badDay(Naive::new, asker)) : "the crash causes a duplicate";
+    assert !lastRead(badDay(FromMemory::new, asker)).contains("cake") : "the partition exposes a stale read";
+    assert storePage("", Naive.class, asker, 1).text().contains("on the course’s Raft, does not pass") : "the page reports a failure";
 
     class DataOnly extends Filters {                   // the table under "Snapshots"
         @Override protected Object snapshot() { return Map.copyOf(data); }
