@@ -79,18 +79,15 @@ class Simple extends Stock {
 // That was no freak accident. Below, each buyer places four orders over a network with uneven delays. A buyer who gets no response within
 // 30 ms retries or cancels. At the end, the free pieces and the sold pieces should add up to 20.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: free(stock); addsUp(run), whether free and sold pieces make 20; market(stock, buyers)
-int free(Node<?> stock) { return stock instanceof Shelf shelf ? shelf.pieces() : ((Simple) stock).free; }
-boolean addsUp(Run<? extends Node<?>> run) {
-    int sold = 0;
-    for (Node<?> node : run.nodes()) {
-        if (node instanceof Buyer buyer) for (int pieces : buyer.bought().values()) sold += pieces;
-    }
-    return sold + free(run.node(0)) == Stock.PIECES;
+// %%
+int free(Node<?> stock) {                // Shelf is the library's stock, for later
+    return stock instanceof Shelf shelf ? shelf.pieces() : ((Simple) stock).free;
 }
+boolean addsUp(Run<?> run) { return free(run.node(0)) + sold(run) == Stock.PIECES; }
+
 Cluster<Node<?>> market(Supplier<Stock> stock, int buyers) {
-    return cluster(1, stock).with(buyers, () -> new Buyer(4)).latency(exponential(ms(1), ms(16))).until(seconds(30));
+    return cluster(1, stock).with(buyers, () -> new Buyer(4))
+            .latency(exponential(ms(1), ms(16))).until(seconds(30));
 }
 
 // %%
@@ -151,14 +148,7 @@ predict(question, "", "wait for the Reserve, then answer both",
 
 // %% jupyter={"source_hidden": true}
 // Drawing: entities, and the layer that routes messages between them
-sketch("Each transaction stays inside one entity; messages connect the entities", "order-7", "routing", "tables chairs")
-        .subtitle("a sketch of the first half of an order; the responses return in the same way")
-        .role("order-7", "entity, machine A").role("tables", "entity, machine B").role("chairs", "entity, machine C")
-        .role("routing", "scale-aware layer").holds("routing", "key → machine")
-        .holds("order-7", "3 tables, 3 chairs").holds("tables chairs", "stock, reservations")
-        .arrow("order-7", "routing", "two Reserves", "One local transaction stores the order and two messages, addressed to keys.")
-        .arrow("routing", "tables", "Reserve", "The lower layer finds the machine. A second transaction sets tables aside.")
-        .arrow("routing", "chairs", "Reserve", "A third transaction, independent of the second, sets chairs aside.")
+entitiesAndRouting()
 
 // %% [markdown]
 // ### Your turn: a stock entity that remembers its orders
@@ -245,13 +235,7 @@ grade("54-stock", MyStock.class)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the outbox repeats a request, and the receiver recognizes it
-sketch("The request arrives twice, and takes effect once", "order-7", "tables")
-        .subtitle("a sketch; beside each entity is what it has committed before arrow 3")
-        .holds("order-7", "outbox: Reserve 3").holds("tables", "17 free; order-7: Reserved")
-        .arrow("order-7", "tables", "Reserve 3, ID order-7", "One transaction at the stock sets three aside and records the ID.")
-        .lostArrow("tables", "order-7", "Reserved", "This response would have acknowledged the request.")
-        .arrow("order-7", "tables", "Reserve 3, ID order-7", "The request is still in the outbox, so it is sent again.")
-        .arrow("tables", "order-7", "Reserved", "The stock knows the ID, and only repeats its response. The order clears its outbox.")
+requestArrivesTwice()
 
 // %% [markdown]
 // The stock must record the ID *in the same transaction* as the change. If a crash kept only the change, the retry would take three more
@@ -401,22 +385,14 @@ class Order extends Node<Object> {
 //
 // The stocks run `Shelf`, the library's finished version of your `MyStock`. Press **Play** to follow steps 1 to 4.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: shop(stock, pieces), two stocks and an order; cards(view); outcome(run), a title; inWords(message), a label
+// %%
 Cluster<Node<?>> shop(Supplier<Node<?>> stock, int pieces) {
-    return cluster(2, stock).with(1, () -> new Order(pieces)).names("tables", "chairs", "order");
+    return cluster(2, stock).with(1, () -> new Order(pieces))
+            .names("tables", "chairs", "order");
 }
-distsys.ClusterView cards(distsys.ClusterView view) {
-    return view.tiers("order", "tables chairs").colour("phase").label("Reserve", "Reserve {pieces}").label("Reserved", "Reserved")
-            .label("Refused", "Refused").label("Confirm", "Confirm").label("Cancel", "Cancel").label("Done", "Done");
-}
-String outcome(Run<Node<?>> run) {
-    return "The order is %s; %d tables and %d chairs are free"
-            .formatted(((Order) run.node(2)).phase.name().toLowerCase(), free(run.node(0)), free(run.node(1)));
-}
-String inWords(String message) {
-    String type = Event.typeOf(message);
-    return type.equals("Reserve") ? message.replaceAll(".*pieces=(\\d+).*", "Reserve $1") : type;
+String outcome(Run<?> run) {                             // a title
+    var order = (Order) run.node(2);
+    return saleInWords(order.phase, free(run.node(0)), free(run.node(1)));
 }
 
 // %%
@@ -435,16 +411,6 @@ cards(sale.view()).row("set aside", "{orders.order-7}")
 // Now Ann's order, `order-7`, crashes just after the stocks have reserved. While it is down, Bob asks for ten tables. First comes a
 // recording of a stock that acts like a participant in two-phase commit: after a yes, it makes other orders wait until it hears the
 // decision.
-
-// %% jupyter={"source_hidden": true}
-// Helper: bars(run), a picture without the chairs
-distsys.see.StateTimeline bars(Run<Node<?>> run) {
-    var bob = run.trace().events().stream().filter(e -> e.isMessage() && e.node() != null && e.node().name().equals("Bob")).toList();
-    Duration asked = Duration.ofNanos(bob.getFirst().time()), answered = Duration.ofNanos(bob.getLast().time());
-    return run.timeline().rows("order", "tables", "Bob").states("{phase}").bar("Bob", asked, answered, "waits")
-            .messages(e -> e.to().name().equals("order") ? "" : inWords(e.payload())).tone("harm", "all locked")
-            .between(ms(0), ms(330)).title("Bob waits " + answered.minus(asked).toMillis() + " ms");
-}
 
 // %%
 Run<Node<?>> outage(Supplier<Node<?>> stock, int wanted) {
@@ -500,35 +466,29 @@ bars(outage(Shelf::new, 10)).tone("good", "Ann")   // Bob wants 10 tables
 // - If the order is confirmed, both stocks have set its pieces aside.
 // - If it is cancelled and both have said `Done`, neither stock holds pieces for it.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: matches(nodes), whether the stocks agree with the order; search(stock); drawn(search)
+// %%
 boolean matches(List<? extends Node<?>> nodes) {
     var order = (Order) nodes.get(2);
-    long holding = nodes.subList(0, 2).stream().filter(stock -> free(stock) < Stock.PIECES).count();
+    long holding = nodes.subList(0, 2).stream()
+            .filter(stock -> free(stock) < Stock.PIECES).count();
     if (order.phase == Order.Phase.CONFIRMED) return holding == 2;
     return order.phase == Order.Phase.RESERVING || order.isWaiting() || holding == 0;
 }
 Exploration<Node<?>> search(Supplier<Stock> stock) {
-    return explore(2, stock).with(1, () -> new Order(3)).names("tables", "chairs", "order").timeouts(1)
-            .always("the stocks match the order", state -> matches(state.nodes()));
-}
-distsys.see.Shown drawn(Exploration<Node<?>> search) {
-    if (!search.hasViolation()) return search.verdict();
-    var run = search.replay("the stocks match the order");
-    return run.spaceTime().saying(m -> inWords(m)).rows("tables", "order", "chairs").withoutFields()
-            .violation(run.trace().ofKind(Kind.DELIVER).getLast().seq(), "the stocks do not match the order")
-            .title(outcome(run)).subtitle("a run in which the stocks do not match the order, found by the model checker");
+    return explore(2, stock).with(1, () -> new Order(3))
+            .names("tables", "chairs", "order").timeouts(1)
+            .always("the stocks match the order", s -> matches(s.nodes()));
 }
 
 // %%
 var safety = search(Shelf::new).crashes(1).restarts(1);
-drawn(safety)
+drawn(safety, run -> outcome(run))
 
 // %% [markdown]
 // Would this search notice a bug? Give it the stock of section 1, and it needs no crash to find one:
 
 // %%
-drawn(search(Simple::new))
+drawn(search(Simple::new), run -> outcome(run))
 
 // %% [markdown]
 // The checker counts each step as 1 ms, and lets the deadline pass at any step. Here it passes first, so the order cancels. As in the
@@ -720,23 +680,6 @@ remembers
 // A transaction commits only if all its machines are up. If each is up 99% of the time, independently of the others, the chance for *n*
 // machines is 0.99ⁿ. The line shows this formula. The dots come from simulated transactions, so they scatter around it.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: commits(machines, down), the percentage of 100 two-phase commits that succeed; commitChart(down, machines…)
-double commits(int machines, double percentDown) {
-    return cluster(machines, TwoPhase::new).faults(seed -> {
-        var draws = new SplittableRandom(seed);
-        return IntStream.range(0, machines).filter(i -> 100 * draws.nextDouble() < percentDown)
-                .<distsys.run.Fault>mapToObj(i -> new distsys.run.Fault.Crash(ms(1), seconds(3), i)).toList();
-    }).withoutFields().until(ms(100)).seeds(1, 100).count("commits", r -> Boolean.TRUE.equals(r.node(0).finished())).hits();
-}
-Chart commitChart(double percentDown, double... machines) {
-    return chart("How often does two-phase commit succeed?")
-            .subtitle("each machine is down " + percentDown + "% of the time, independently; 100 transactions per point")
-            .x("machines in the transaction").y("transactions that commit (%)").yFrom(0).yTo(100).xFrom(0)
-            .paper("chance that all are up", machines, Arrays.stream(machines).map(n -> 100 * Math.pow(1 - percentDown / 100, n)).toArray())
-            .points("measured", machines, Arrays.stream(machines).map(n -> commits((int) n, percentDown)).toArray());
-}
-
 // %%
 double percentDown = 1.0;
 commitChart(percentDown, 4, 10, 25, 50, 100)     // machines per transaction
@@ -768,13 +711,13 @@ commitChart(percentDown, 4, 10, 25, 50, 100)     // machines per transaction
 // %% tags=["check"] without="RULE 2"
 {
     assert search(Shelf::new).hasViolation() : "rule 2";
-    assert drawn(search(Shelf::new).crashes(1).restarts(1)).text().contains("is confirmed") : "its picture";
+    assert drawn(search(Shelf::new).crashes(1).restarts(1), run -> outcome(run)).text().contains("is confirmed") : "its picture";
 }
 
 // %% tags=["check"] without="RULE 3"
 {
     assert !search(Shelf::new).hasViolation() && search(Shelf::new).crashes(1).restarts(1).hasViolation() : "rule 3";
-    assert drawn(search(Shelf::new).crashes(1).restarts(1)).text().contains("is confirmed") : "its picture";
+    assert drawn(search(Shelf::new).crashes(1).restarts(1), run -> outcome(run)).text().contains("is confirmed") : "its picture";
 }
 
 // %% tags=["check"] without="RULE 4"
