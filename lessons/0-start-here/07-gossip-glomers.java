@@ -52,17 +52,7 @@ predict("With 25 nodes, one value and every delivery acknowledged, "
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the parts of a test
-sketch("You write the nodes; the workbench plays everything else", "checker", "client", "n0 n1", "store")
-        .icon("client", "person")
-        .subtitle("one request; a node may also skip steps 2 to 5").role("n0 n1", "your node").holds("store", "seq-kv or lin-kv")
-        .holds("client", "records a history").holds("checker", "valid or not?")
-        .arrow("client", "n0", "request", "A client sends a request to one node, and waits.")
-        .arrow("n0", "n1", "ask", "The node may send to other nodes. A partition can cut this link.")
-        .arrow("n1", "n0", "reply", "If the node waits for a reply, a partition can stop it from responding.")
-        .arrow("n0", "store", "read or write", "It may use a store, which stays reachable during partitions.")
-        .arrow("store", "n0", "result", "The store responds like any other node.")
-        .arrow("n0", "client", "response", "The node responds to the client.")
-        .arrow("client", "checker", "history", "After the run, the checker judges all requests and responses together.")
+partsOfTest()
 
 // %% [markdown]
 // A test has four steps:
@@ -96,31 +86,6 @@ sketch("You write the nodes; the workbench plays everything else", "checker", "c
 // are cut short here; the commands run them in full. Unless a test sets a latency, messages take 1 ms on average, which lets requests
 // overlap. And a valid run shows only that *this* history had no error.
 
-// %% jupyter={"source_hidden": true}
-// Helper, which you need not read: Targets, a table of targets and measurements
-class Targets {
-    final Comparison table;
-    Targets(String title) { table = Comparison.targets(title); }
-
-    Targets valid(String what, LoadResult run) {
-        String remark = run.isValid() ? "%,.0f requests".formatted(run.number("stats", "count")) : run.why();
-        boolean isTooShort = run.why().contains("there was no partition") && !run.why().contains("one node cannot");
-        if (isTooShort) remark += "; the run ended before the first partition";
-        table.check(run.isValid(), what, "valid", run.isValid() ? "valid" : run.verdict(), remark);
-        return this;
-    }
-    Targets below(String what, double target, double measured) {
-        table.check(measured < target, what, "< " + text(target), Double.isNaN(measured) ? "unknown" : text(measured), "");
-        return this;
-    }
-    Targets available(String what, LoadResult run) {
-        double share = run.number("availability", "ok-fraction");
-        table.check(share == 1, what + ", requests that succeed", "100%", text(100 * share) + "%", "");
-        return this;
-    }
-    String text(double number) { return (number == Math.rint(number) ? "%,.0f" : "%,.2f").formatted(number); }
-}
-
 // %% [markdown]
 // ## 3 · Challenges 1 and 2: echo and unique ids
 //
@@ -150,7 +115,7 @@ var echo = workload("echo", Echoer::new).nodes(1).time(seconds(10)).run();
 var ids = workload("unique-ids", IdMaker::new).nodes(3).rate(1000).time(seconds(6))
         .nemesis(seconds(2), "partition").run();       // alternately calm and cut
 var firstTwo = new Targets("Challenges 1 and 2").valid("1, echo", echo)
-        .valid("2, all ids differ", ids).available("2", ids).table;
+        .valid("2, all ids differ", ids).available("2", ids).table();
 firstTwo
 
 // %% [markdown]
@@ -201,7 +166,7 @@ var multi = small.nodes(5).run();
 var reliable = new Targets("Challenges 3a to 3c").valid("3a", small.nodes(1).run())
         .valid("3b", multi)
         .below("3b, maximum latency (ms)", 5_000, multi.slowestLatency())
-        .valid("3c, with a partition", faulty).table;
+        .valid("3c, with a partition", faulty).table();
 reliable
 
 // %% [markdown]
@@ -226,18 +191,6 @@ reliable
 // ```
 //
 // Press **Play** to follow one value through a small star. Notice that n1 responds to the client without waiting for the hub.
-
-// %% jupyter={"source_hidden": true}
-// Helpers: starOfFive(hop), in which a client gives 7 to n1, and which runs for 600 ms after that; and who has the value by then
-import distsys.algo.broadcast.Overlay;
-import distsys.algo.broadcast.Retrying;
-import distsys.algo.broadcast.Teller;
-
-Run<Node<?>> starOfFive(int hop) {
-    return cluster(5, Retrying::new).with(1, () -> new Teller(Overlay.star(5), 0, 5, new Teller.Telling(ms(2 * hop), 1, 7)))
-            .names("hub", "n1", "n2", "n3", "n4", "client").latency(constant(ms(hop))).run(ms(3 * hop + 600));
-}
-long inTime(Run<Node<?>> run) { return run.nodes().stream().filter(node -> node instanceof Retrying r && r.has(7)).count(); }
 
 // %%
 var star = starOfFive(100);                    // ms per hop
@@ -283,24 +236,17 @@ var cheap = new Targets("Challenge 3d with a hub, and 3e with batching")
         .below("3d, maximum latency (ms)", 600, hub.slowestLatency())
         .below("3e, messages per request", 20, batched.messagesPerRequest())
         .below("3e, median latency (ms)", 1_000, batched.medianLatency())
-        .below("3e, maximum latency (ms)", 2_000, batched.slowestLatency()).table;
+        .below("3e, maximum latency (ms)", 2_000, batched.slowestLatency()).table();
 cheap
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from the hub's run
-long perValue = Math.round(hub.number("net", "servers", "msg-count") / hub.number("workload", "attempt-count"));
-reveal("With 25 nodes, one value and every delivery acknowledged, what is the minimum number of messages?", "" + perValue)
+reveal("With 25 nodes, one value and every delivery acknowledged, "
+        + "what is the minimum number of messages?", "" + messagesPerValue(hub))
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the four designs against the targets of 3d
-var tree = efficient(Flood::new).topology("tree4").run();
-double[] costs = Stream.of(flood, tree, hub, batched).mapToDouble(LoadResult::messagesPerRequest).toArray();
-double[] slowest = Stream.of(flood, tree, hub, batched).mapToDouble(LoadResult::slowestLatency).toArray();
-chart("Four ways to broadcast: messages against latency").subtitle("3d wants a point below and to the left of the dashed lines")
-        .x("messages per request").y("maximum latency (ms)").xFrom(0).yFrom(0).points("designs", costs, slowest)
-        .paper("target: 600 ms", 600).paperAt("target: 30 messages", 30)
-        .label(costs[0], slowest[0], "grid").label(costs[1], slowest[1], "tree, 4 children per node")
-        .label(costs[2], slowest[2], "hub").label(costs[3], slowest[3], "batching hub")
+fourDesigns(flood, efficient(Flood::new).topology("tree4").run(), hub, batched)
 
 // %% [markdown]
 // Removing cycles moves us left, shortening paths moves us down, and batching pays for a further move left with latency. *The price:*
@@ -442,25 +388,8 @@ class Fenced extends GCounter {
 //
 // That takes up to two rounds, which must fit into the ten quiet seconds before the final reads.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: wrongSums(node) counts the failures in 40 runs; fenceTable(pauses) compares the two counters
-long wrongSums(Supplier<Node<?>> node) {
-    var test = workload("g-counter", node).nodes(3).rate(10).time(seconds(10));
-    return IntStream.rangeClosed(1, 40).filter(seed -> !test.seed(seed).run().isValid()).count();
-}
-Matrix fenceTable(int... pauses) {
-    var table = Matrix.of("Runs that end with a wrong sum", "time between rounds")
-            .subtitle("3 nodes; 10 s of requests, then 10 s of quiet");
-    for (int pause : pauses) {
-        long plain = wrongSums(() -> new GCounter(pause)), fenced = wrongSums(() -> new Fenced(pause));
-        table.cell(pause + " s", "without a fence", plain == 0, plain + " of 40");
-        table.cell(pause + " s", "with a fence", fenced == 0, fenced + " of 40");
-    }
-    return table;
-}
-
 // %%
-var fences = fenceTable(1, 4);                 // seconds between rounds
+var fences = fenceTable(GCounter::new, Fenced::new, 1, 4);   // seconds between rounds
 fences
 
 // %% [markdown]
@@ -476,7 +405,7 @@ fences
 var counted = workload("g-counter", StoredCounter::new).nodes(3).rate(100)
         .nemesis(seconds(10), "partition").run();
 var exact = new Targets("Challenge 4").valid("4, exact final reads", counted)
-        .available("4", counted).table;
+        .available("4", counted).table();
 exact
 
 // %% [markdown]
@@ -508,13 +437,7 @@ exact
 
 // %% jupyter={"source_hidden": true}
 // Drawing: two nodes race for one offset
-sketch("Two nodes want offset 1, and compare-and-set gives it to one", "n0", "lin-kv", "n1")
-        .subtitle("both nodes have just read the log [a]").holds("n0", "appends b").holds("n1", "appends c")
-        .holds("lin-kv", "holds the log")
-        .arrow("n0", "lin-kv", "CAS [a] → [a, b]", "The log is still [a], so the store replaces it.")
-        .arrow("lin-kv", "n0", "ok", "n0 tells its client that b has offset 1.")
-        .arrow("n1", "lin-kv", "CAS [a] → [a, c]", "The log is no longer [a], so nothing changes.")
-        .arrow("lin-kv", "n1", "error 22", "n1 has lost the race. It reads [a, b] and tries again, and c gets offset 2.")
+raceForOffset()
 
 // %% [markdown]
 // Error 22 is the store's code for a failed comparison. Below, `value` is the log that the node has just read, and `longer` replaces it:
@@ -562,23 +485,11 @@ var logs = new Targets("Challenges 5a to 5c")
         .valid("5a", kafka(LocalLog::new).nodes(1).clients(2).run())
         .valid("5b", stored).valid("5c", owned).available("5c", owned)
         .below("5c, fewer messages per request than 5b",
-                stored.messagesPerRequest(), owned.messagesPerRequest()).table;
+                stored.messagesPerRequest(), owned.messagesPerRequest()).table();
 logs
 
 // %% [markdown]
 // What does the owner gain on links with a delay, and what does it cost in a partition?
-
-// %% jupyter={"source_hidden": true}
-// Helpers: responseTime(run), the median in ms; and report(name, run), one line about a run
-double responseTime(LoadResult run) {
-    double[] took = run.history().operations().stream().filter(Operation::isOk)
-            .mapToDouble(o -> (o.returnedAt() - o.calledAt()) / 1e6).sorted().toArray();
-    return took.length == 0 ? Double.NaN : took[took.length / 2];
-}
-String report(String name, LoadResult delayed, LoadResult cut) {
-    return "%s: median response %.0f ms with the delay; with the partition, %,.0f requests sent and %.1f%% answered"
-            .formatted(name, responseTime(delayed), cut.number("stats", "count"), 100 * cut.number("availability", "ok-fraction"));
-}
 
 // %%
 LoadResult delayed(Supplier<Node<?>> node) {
@@ -687,29 +598,22 @@ class TxnNode extends Node<TxnNode.Msg> {
 // 2. Each node sends its write to the other.
 // 3. The counters are equal, so the higher index wins. n0 replaces 10 with 20, and n1 ignores the 10. The copies agree.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: readThenWrite(client, node, value) runs such a transaction; valuesIn(run) lists key 1 at each node; shown(run) draws the run
+// %%
 void readThenWrite(Client client, int node, int value) {
     var ops = List.of(new TxnNode.Op("r", 1, null), new TxnNode.Op("w", 1, value));
     client.call(client.node(node), new TxnNode.Txn(1, ops), seconds(9));
 }
-List<Integer> valuesIn(Run<?> run) {
-    return run.nodes().stream().filter(n -> n instanceof TxnNode).map(n -> ((TxnNode) n).data.get(1))
+List<Integer> valuesIn(Run<?> run) {           // key 1 at each node
+    return run.nodesOf(TxnNode.class).stream().map(node -> node.data.get(1))
             .map(version -> version == null ? null : version.value()).toList();
 }
-ClusterView shown(Run<?> run) {
-    return run.view().tiers("Ann Bob", "TxnNode").rows("clock").row("key 1", "{data.1.value} | empty")
-            .label("Txn", "read, write {txn.last.value}").label("TxnOk", "read {txn.first.value} | read empty")
-            .label("Replicate", "set {writes.first.value}").title("At the end, the nodes hold " + valuesIn(run));
-}
-
-// %%
 Run<?> race(int nodes) {
     return cluster(nodes, TxnNode::new).latency(constant(ms(10)))
             .client("Ann", c -> readThenWrite(c, 0, 10))
             .client("Bob", c -> readThenWrite(c, nodes - 1, 20)).run();
 }
-shown(race(2))
+var raced = race(2);
+drawRace(raced, valuesIn(raced))
 
 // %% [markdown]
 // ### Why this is read committed
@@ -741,7 +645,7 @@ var sixC = partitioned("read-committed");
 var isolated = new Targets("Challenges 6a to 6c")
         .valid("6a", local).available("6a", local)
         .valid("6b, read uncommitted", sixB).available("6b", sixB)
-        .valid("6c, read committed", sixC).available("6c", sixC).table;
+        .valid("6c, read committed", sixC).available("6c", sixC).table();
 isolated
 
 // %% [markdown]
@@ -904,9 +808,12 @@ snapshot.why()
     for (var table : List.of(firstTwo, reliable, cheap, exact, logs, isolated)) assert table.agrees() : table.text();
     assert flood.isValid() && Math.round(flood.messagesPerRequest()) == 56 && flood.slowestLatency() > 700 : flood;
     assert faulty.slowestLatency() > 5_000 : "the partition delays values: " + faulty;
-    assert hub.number("net", "servers", "msg-count") == 48 * hub.number("workload", "attempt-count") && perValue == 48 : hub;
-    assert tree.isValid() && Math.round(costs[1]) == 24 && slowest[1] > slowest[2] && slowest[2] <= 200 : tree;
-    assert Math.abs(costs[3] - 1.8) < 0.05 && slowest[3] > 950 && slowest[3] <= 1_000 : batched;
+    assert hub.number("net", "servers", "msg-count") == 48 * hub.number("workload", "attempt-count") && messagesPerValue(hub) == 48 : hub;
+    var tree = efficient(Flood::new).topology("tree4").run();
+    assert tree.isValid() && Math.round(tree.messagesPerRequest()) == 24 : tree;
+    assert tree.slowestLatency() > hub.slowestLatency() && hub.slowestLatency() <= 200 : hub;
+    assert Math.abs(batched.messagesPerRequest() - 1.8) < 0.05 : batched;
+    assert batched.slowestLatency() > 950 && batched.slowestLatency() <= 1_000 : batched;
     for (Supplier<Node<?>> node : List.<Supplier<Node<?>>>of(Hub::new, BatchingHub::new)) {
         assert efficient(node).rate(20).time(seconds(8)).nemesis(seconds(4), "partition").run().isValid() : "a hub under partitions";
     }
