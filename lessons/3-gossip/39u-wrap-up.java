@@ -28,46 +28,6 @@ lesson("39u-wrap-up", "0.1")
 // Suppose that one node has an update, and a quarter of the cluster is cut off for the first 8 seconds. Will those nodes ever get it? We
 // try four protocols: a rumour, anti-entropy, piggybacking on SWIM's pings, and memberlist, the library that carried your counter.
 
-// %% jupyter={"source_hidden": true}
-// Helpers and drawing: Carrier spreads one update through SWIM or memberlist; Race runs the four protocols under the same faults
-class Carrier extends Memberlist<Boolean, Boolean> {
-    boolean knows;
-
-    Carrier(Options options) { super(options); }
-
-    @Override protected void begin() { hear(id(), id().index() == 0); }
-    @Override protected void hear(NodeId from, Boolean news) {
-        if (knows || !news) return;
-        knows = true;
-        spread(true);
-    }
-    @Override protected Boolean localState(boolean join) { return knows; }
-    @Override protected void merge(Boolean theirs, boolean join) { hear(id(), theirs); }
-}
-record Race(int size, int healsAt, double loss, int k, int seed) {
-    double[] informed(String protocol) {       // the number of nodes that have the update, four times a second
-        Cluster<Node<?>> all = cluster(size, () -> switch (protocol) {
-            case "rumour" -> new Rumour().until(Rumour.Interest.COUNTER, k);
-            case "anti-entropy" -> new Rumour(Exchange.PUSH_PULL);
-            default -> new Carrier(protocol.equals("SWIM") ? Options.PAPER : Options.MEMBERLIST);
-        });
-        if (healsAt > 0) all = all.partition(ms(0), seconds(healsAt), IntStream.range(size - Math.max(1, size / 4), size).toArray());
-        return all.seed(seed).loss(loss).withoutFields().probe("informed", ms(250), nodes -> nodes.stream()
-                .filter(n -> n instanceof Rumour r ? r.knows() : ((Carrier) n).knows).count())
-                .run(seconds(healsAt + 20)).series("informed").values();
-    }
-    Chart showAllFour() {
-        var chart = chart("Which protocols get the update to all " + size + " nodes?").x("time (s)").y("nodes that have the update");
-        for (String protocol : List.of("rumour", "anti-entropy", "SWIM", "memberlist")) {
-            double[] counts = informed(protocol), times = IntStream.rangeClosed(1, counts.length).mapToDouble(i -> i / 4.0).toArray();
-            int missed = size - (int) counts[counts.length - 1];
-            chart.steps(protocol, times, counts);
-            if (missed > 0) chart.number(protocol, "misses " + missed);
-        }
-        return healsAt > 0 ? chart.mark(healsAt, "the partition heals") : chart;
-    }
-}
-
 // %%
 int size = 32, seed = 1;
 int healsAt = 8;                       // seconds; 0 for no partition
