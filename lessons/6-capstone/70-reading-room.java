@@ -31,16 +31,6 @@ lesson("70-reading-room", "0.1")
 // hears from no leader for a random 150 to 300 ms, it becomes a *candidate* and asks the others for their votes. If it has not won after
 // another such timeout, it starts a new election. In this run no server crashes and no message is lost. Messages are only slow.
 
-// %% jupyter={"source_hidden": true}
-// Helper: elections(delay), two seconds of Raft in which every message takes this many ms, and its picture
-Run<Raft> elections(int delay) { return cluster(3, Raft::new).latency(constant(ms(delay))).run(seconds(2)); }
-boolean hasLeader(Run<Raft> run) { return run.spans("role").stream().anyMatch(span -> span.is(Role.LEADER)); }
-Shown electionPicture(int delay) {
-    var run = elections(delay);
-    return run.timeline("role", "currentTerm")
-            .title("With messages that take " + delay + " ms, Raft elects " + (hasLeader(run) ? "a leader" : "no leader in this run"));
-}
-
 // %%
 knob("message delay (ms)", List.of(5, 50, 200, 400),
         delay -> electionPicture(delay)).at(200)
@@ -126,20 +116,7 @@ knob("message delay (ms)", List.of(5, 50, 200, 400),
 
 // %% jupyter={"source_hidden": true}
 // Drawing: how one problem leads to the next
-Map<String, String> leadsTo(String idea) {
-    return new TreeMap<>(switch (idea) {
-        case "step 1:\nreplicas" -> Map.of("keep equal", "step 2:\none order\nof writes", "let differ", "step 7:\nanswer\nlocally");
-        case "step 2:\none order\nof writes" -> Map.of("needs", "step 3:\nconsensus");
-        case "step 3:\nconsensus" -> Map.of("safety", "step 5:\nmajorities", "liveness", "step 4:\ntimeouts\n(FLP)");
-        case "step 5:\nmajorities" -> Map.of("cost", "step 6:\nwaiting\n(CAP)");
-        case "step 7:\nanswer\nlocally" -> Map.of("cost", "stale\nreads", "risk", "conflicting\nwrites");
-        case "conflicting\nwrites" -> Map.of("need", "a rule\nto merge");
-        default -> Map.<String, String>of();
-    });
-}
-StateGraph.from("step 1:\nreplicas", idea -> leadsTo(idea)).label(idea -> idea).goesOn(idea -> true)
-        .title("Replicas either agree before they answer, or reconcile afterwards")
-        .subtitle("two roads through the field, and what each costs")
+twoRoads()
 
 // %% [markdown]
 // **8. What if the data outgrows one server?** (Lessons 20, 41 and 58.) On either road, the shop then splits it into parts, called
@@ -352,26 +329,6 @@ Readings.about("tail at scale")
 //
 // What fits into one evening? The next cell picks unread texts from the lessons that you have finished, shortest first, by our estimate of
 // their reading time. Edit its first two lines whenever you come back.
-
-// %% jupyter={"source_hidden": true}
-// Helpers: fitting(…), the shortest unread texts that fit into some minutes; evening(…), the same as a table
-List<Readings.Reading> fitting(int minutes, List<String> lessons, List<String> read) {
-    var chosen = new ArrayList<Readings.Reading>();
-    for (var text : Readings.all().stream().sorted(Comparator.comparing(text -> text.minutes())).toList()) {
-        if (!lessons.contains(text.lesson()) || read.contains(text.title()) || text.minutes() > minutes) continue;
-        minutes -= text.minutes();
-        chosen.add(text);
-    }
-    return chosen;
-}
-Object evening(int minutes, List<String> lessons, List<String> read) {
-    var texts = fitting(minutes, lessons, read);
-    if (texts.isEmpty()) return "No unread text from these lessons is that short.";
-    var table = Grid.of("What you can read in " + minutes + " minutes", "unread texts from your lessons, shortest first")
-            .heads("title", List.of("minutes", "address"));
-    for (var text : texts) table = table.row(text.title(), List.of(Grid.Cell.of("" + text.minutes()), Grid.Cell.link(text.address())));
-    return table;
-}
 
 // %%
 var finished = List.of("11", "15", "19", "20");          // lessons
