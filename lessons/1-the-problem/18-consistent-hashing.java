@@ -36,52 +36,16 @@ lesson("18-consistent-hashing", "0.1")
 long hash(String name) { return Keyed.mix(name.hashCode()) >>> 1; }    // 0 to 2^63 - 1
 
 // Given a list of servers, a scheme returns a function from a hash to its owner.
-interface Scheme { LongFunction<String> over(List<String> servers); }
+interface Scheme extends Function<List<String>, LongFunction<String>> {}
 
 Scheme modN = servers -> hash -> servers.get((int) (hash % servers.size()));
 
 // %% jupyter={"source_hidden": true}
-// Helpers: servers(n), named A, B, C, …; keys(n), the hashes of n keys; backlog(scheme, rate), the database's queue second by second
-List<String> servers(int n) { return IntStream.range(0, n).mapToObj(i -> (char) ('A' + i % 26) + (i < 26 ? "" : "" + i / 26)).toList(); }
-long[] keys(int n) { return IntStream.range(0, n).mapToLong(i -> hash("key " + i)).toArray(); }
-record Read(double done, int item, String cache) {}
-double[] backlog(Scheme scheme, int requestsPerSecond) {
-    LongFunction<String> ten = scheme.over(servers(10)), eleven = scheme.over(servers(11));
-    long[] items = keys(2_500);
-    String[] cachedAt = Arrays.stream(items).mapToObj(ten).toArray(String[]::new);
-    var random = Keyed.stream(1, 0, 0);
-    var queue = new ArrayDeque<Read>();
-    double[] waiting = new double[300];
-    for (double now = 0; now < waiting.length; now += 1.0 / requestsPerSecond) {
-        while (!queue.isEmpty() && queue.peek().done() <= now) {
-            Read read = queue.poll();
-            if (read.item() >= 0) cachedAt[read.item()] = read.cache();
-        }
-        int item = random.chance(0.05) ? -1 : random.nextInt(items.length);                  // -1: a rare item, never cached
-        String cache = item < 0 ? null : (now < 10 ? ten : eleven).apply(items[item]);
-        double idleAt = queue.isEmpty() ? now : queue.getLast().done();
-        if (item < 0 || !cache.equals(cachedAt[item])) queue.add(new Read(idleAt + 0.02, item, cache));
-        waiting[(int) now] = queue.size();
-    }
-    return waiting;
-}
-
-// %% jupyter={"source_hidden": true}
-// Drawing: site(rate, schemes), the database's queue for each scheme
-double max(double[] values) { return Arrays.stream(values).max().orElse(0); }
-Chart site(int requestsPerSecond, Map<String, Scheme> schemes) {
-    var chart = chart("The database's queue when an eleventh cache joins").x("time (s)").y("reads waiting for the database").yFrom(0)
-            .subtitle(requestsPerSecond + " requests a second; the database does 50 reads a second").mark(10, "a cache joins");
-    new TreeMap<>(schemes).forEach((name, scheme) -> {
-        double[] waiting = backlog(scheme, requestsPerSecond);
-        chart.line(name, IntStream.rangeClosed(1, waiting.length).asDoubleStream().toArray(), waiting)
-                .number(name, "peak %,.0f".formatted(max(waiting)));
-    });
-    return chart;
-}
+// Helper: site, a model of the caches and the database that uses our hash
+var site = new CacheSite(name -> hash(name));
 
 // %%
-site(250, Map.of("hash mod n", modN))              // requests a second
+site.addCache(250, Map.of("hash mod n", modN))     // requests a second
 
 // %% [markdown]
 // The database is swamped for minutes. At the peak, a request that misses waits for more than a minute. The problem feeds on itself: while
@@ -93,15 +57,8 @@ var question = "An eleventh server joins. "
 predict(question, "", "one in 11", "one in 10", "half of them", "10 in 11")
 
 // %% jupyter={"source_hidden": true}
-// Helper: moved(scheme), the percentage of 50,000 keys whose owner changes when an eleventh server joins; and the answer to the prediction
-double moved(Scheme scheme) {
-    LongFunction<String> ten = scheme.over(servers(10)), eleven = scheme.over(servers(11));
-    return Arrays.stream(keys(50_000)).filter(key -> !ten.apply(key).equals(eleven.apply(key))).count() / 500.0;
-}
-String closest(double value, Map<Double, String> options) {
-    return options.get(Collections.min(options.keySet(), Comparator.comparingDouble(option -> Math.abs(option - value))));
-}
-reveal(question, closest(moved(modN), Map.of(9.1, "one in 11", 10.0, "one in 10", 50.0, "half of them", 90.9, "10 in 11")))
+// The answer to the prediction, from 50,000 keys
+reveal(question, howManyMove(site.moved(modN)))
 
 // %% [markdown]
 // A key stays only if its hash leaves the same remainder when divided by 10 and by 11. Of the hashes 0 to 109 that is true only of 0 to 9,
@@ -125,43 +82,8 @@ reveal(question, closest(moved(modN), Map.of(9.1, "one in 11", 10.0, "one in 10"
 // circle is a key, in the colour of its owner.
 
 // %% jupyter={"source_hidden": true}
-// Drawing: rings(n), the ring before and after the n-th server joins
-double percent(long hash) { return hash * 0x1p-63 * 100; }
-double x(double position, double radius, double centre) { return centre + radius * Math.sin(position * Math.PI / 50); }
-double y(double position, double radius) { return radius * Math.cos(position * Math.PI / 50); }
-record Mark(String server, double x, double y) {}
-String nextServer(List<String> view, double position) {
-    return Collections.min(view, Comparator.comparingDouble(server -> (percent(hash(server)) - position + 100) % 100));
-}
-Chart rings(int n) {
-    List<String> all = servers(Math.max(2, n)), old = all.subList(0, all.size() - 1);
-    var chart = chart(all.getLast() + " joins and takes keys only from " + nextServer(old, percent(hash(all.getLast())))).withoutAxes()
-            .subtitle("positions run clockwise from 0 at the top to 100; a spoke marks a server's point");
-    var marks = new ArrayList<Mark>();
-    for (List<String> view : List.of(old, all)) {
-        double centre = view == old ? -1.85 : 1.85;
-        chart.label(centre, 0, view == old ? "before" : "after").label(centre, 1.17, "0 →");
-        for (int at = 0; at < 100; at += 2) marks.add(new Mark(nextServer(view, at), x(at, 1, centre), y(at, 1)));
-        for (String server : view) {
-            double at = percent(hash(server));
-            for (double r = 0.78; r < 0.95; r += 0.02) marks.add(new Mark(server, x(at, r, centre), y(at, r)));
-            chart.label(x(at, 0.56, centre), y(at, 0.62), server + " " + (int) at);
-        }
-        for (String key : List.of("pear", "plum", "peach", "apple")) {
-            double at = percent(hash(key));
-            chart.label(x(at, 1.32, centre), y(at, 1.18), key + " " + (int) at);
-        }
-    }
-    for (String server : all) {
-        var own = marks.stream().filter(mark -> mark.server().equals(server)).toList();
-        chart.points("owned by " + server, own.stream().mapToDouble(Mark::x).toArray(), own.stream().mapToDouble(Mark::y).toArray());
-    }
-    return chart;
-}
-
-// %% jupyter={"source_hidden": true}
-// The slider: which server joins
-knob("servers", 3, 6, n -> rings(n)).at(4)
+// Drawing: the ring before and after a server joins; the slider says which
+knob("servers", 3, 6, n -> site.rings(n)).at(4)
 
 // %% [markdown]
 // D takes over the arc between B's point and its own, and every other key stays where it was. Follow the four named keys:
@@ -204,16 +126,7 @@ class HashRing {
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a hit and a miss, with keys from the table
-sketch("The client calculates which cache to ask", "client", "A C B", "database").subtitle("points on the ring: A 41, C 64, B 80")
-        .icon("client", "person")
-        .role("A B C", "cache").role("client", "knows A, B and C").role("database", "has every item")
-        .holds("A", "pear").holds("C", "plum").holds("B", "peach")
-        .arrow("client", "A", "get pear", "pear hashes to 33. The next point is A's, at 41.")
-        .arrow("A", "client", "pear", "It is a hit: A replies with the item.")
-        .arrow("client", "B", "get peach", "peach hashes to 69. The next point is B's, at 80.")
-        .arrow("B", "database", "fetch peach", "It is a miss, so B asks the database.")
-        .arrow("database", "B", "peach", "The database reads the item.")
-        .arrow("B", "client", "peach", "B keeps a copy and replies.")
+whichCacheToAsk()
 
 // %% [markdown]
 // ### Why so few keys move
@@ -234,8 +147,8 @@ sketch("The client calculates which cache to ask", "client", "A C B", "database"
 // %%
 Scheme ring = view -> new HashRing(view, 100)::owner;      // points per server
 System.out.printf("Keys that move: %.1f%% with hash mod n, %.1f%% on the ring%n",
-        moved(modN), moved(ring));
-site(250, Map.of("hash mod n", modN, "ring", ring))
+        site.moved(modN), site.moved(ring));
+site.addCache(250, Map.of("hash mod n", modN, "ring", ring))
 
 // %% [markdown]
 // If one key in eleven moves, misses rise to 12.5 + 237.5/11 ≈ 34 a second. That is below the database's 50, so no long queue forms.
@@ -245,21 +158,21 @@ site(250, Map.of("hash mod n", modN, "ring", ring))
 
 // %% tags=["check"]
 {
-    double[] swamped = backlog(modN, 250);
+    double[] swamped = site.backlog(modN, 250);
     assert max(swamped) > 3_000 && Arrays.stream(swamped).filter(w -> w > 100).count() > 120 : max(swamped);
-    assert max(backlog(ring, 250)) < 100 && max(backlog(modN, 20)) < 10 : max(backlog(ring, 250)) + " " + max(backlog(modN, 20));
-    assert Math.abs(moved(modN) - 1_000 / 11.0) < 0.5 && Math.abs(moved(ring) - 100 / 11.0) < 2 : moved(modN) + " " + moved(ring);
+    assert max(site.backlog(ring, 250)) < 100 && max(site.backlog(modN, 20)) < 10 : max(site.backlog(ring, 250)) + " " + max(site.backlog(modN, 20));
+    assert Math.abs(site.moved(modN) - 1_000 / 11.0) < 0.5 && Math.abs(site.moved(ring) - 100 / 11.0) < 2 : site.moved(modN) + " " + site.moved(ring);
     var fruit = List.of("pear", "plum", "peach", "apple");
     var positions = Stream.concat(servers(4).stream(), fruit.stream()).map(name -> (int) percent(hash(name))).toList();
     assert positions.equals(List.of(41, 80, 64, 13, 33, 59, 69, 91)) : positions;
     var owners = Stream.of(servers(3), servers(4), List.of("D", "B", "A"))
             .map(view -> fruit.stream().map(key -> new HashRing(view, 1).owner(hash(key))).collect(Collectors.joining())).toList();
     assert owners.equals(List.of("ACBA", "ACBD", "ABBD")) : owners;
-    assert fruit.stream().allMatch(k -> nextServer(servers(4), percent(hash(k))).equals(new HashRing(servers(4), 1).owner(hash(k))))
+    assert fruit.stream().allMatch(k -> site.nextServer(servers(4), percent(hash(k))).equals(new HashRing(servers(4), 1).owner(hash(k))))
             : "the drawing disagrees with HashRing";
     Predicate<Scheme> isMonotone = scheme -> {
-        LongFunction<String> ten = scheme.over(servers(10)), eleven = scheme.over(servers(11));
-        return Arrays.stream(keys(5_000)).allMatch(key -> eleven.apply(key).equals("K") || eleven.apply(key).equals(ten.apply(key)));
+        LongFunction<String> ten = scheme.apply(servers(10)), eleven = scheme.apply(servers(11));
+        return Arrays.stream(site.keys(5_000)).allMatch(key -> eleven.apply(key).equals("K") || eleven.apply(key).equals(ten.apply(key)));
     };
     assert isMonotone.test(ring) && !isMonotone.test(modN) : "monotonicity";
 }
@@ -275,23 +188,8 @@ var fair = "Averaged over many rings, "
 predict(fair, "", "1.1 times as much", "1.5 times", "2 times", "3 times")
 
 // %% jupyter={"source_hidden": true}
-// Helpers: shares(points, trial) of ten servers, in percent; averages over many rings; and the answer to the prediction
-double[] shares(int pointsPerServer, int trial) {
-    var points = new HashRing(servers(10).stream().map(name -> name + "." + trial).toList(), pointsPerServer).points;
-    var shares = new TreeMap<String, Double>();
-    double previous = percent(points.lastKey()) - 100;
-    for (var point : points.entrySet()) {
-        shares.merge(point.getValue(), percent(point.getKey()) - previous, Double::sum);
-        previous = percent(point.getKey());
-    }
-    return shares.values().stream().mapToDouble(share -> share).toArray();
-}
-double largest(int points, int trials) { return IntStream.range(0, trials).mapToDouble(t -> max(shares(points, t))).sum() / trials / 10; }
-double deviation(int points) {                                              // the standard deviation, in percent of a fair share
-    var all = IntStream.range(0, 20).mapToObj(trial -> shares(points, trial)).flatMapToDouble(Arrays::stream);
-    return 10 * Math.sqrt(all.map(share -> (share - 10) * (share - 10)).average().orElseThrow());
-}
-reveal(fair, closest(largest(1, 1_000), Map.of(1.1, "1.1 times as much", 1.5, "1.5 times", 2.0, "2 times", 3.0, "3 times")))
+// The answer to the prediction, from 1,000 rings
+reveal(fair, new Shares((view, points) -> new HashRing(view, points).points).howUneven())
 
 // %% [markdown]
 // ### Balance needs virtual nodes
@@ -303,24 +201,13 @@ reveal(fair, closest(largest(1, 1_000), Map.of(1.1, "1.1 times as much", 1.5, "1
 // So each server gets many points, or *places*, called **virtual nodes**, by hashing `A#1`, `A#2` and so on. Its share is now a sum of many
 // small arcs, and the long ones make up for the short ones.
 
-// %% jupyter={"source_hidden": true}
-// Drawing: shareChart(points, …), the shares on one ring for each number of points per server
-Chart shareChart(int... pointsPerServer) {
-    var chart = chart("Each server's share of the ring").x("server").y("share of the ring (%)")
-            .subtitle("10 servers; a fair share is 10%; rounded");
-    String[] numbers = IntStream.rangeClosed(1, 10).mapToObj(Integer::toString).toArray(String[]::new);
-    for (int points : pointsPerServer) {
-        chart.bars("points per server: " + points, numbers, Arrays.stream(shares(points, 0)).map(Math::rint).toArray());
-    }
-    return chart;
-}
-
 // %%
+var shares = new Shares((view, points) -> new HashRing(view, points).points);
 for (int points : List.of(1, 10, 100, 1_000)) {
     System.out.printf("%5d per server: shares deviate from the fair one by %3.0f%%%n",
-            points, deviation(points));
+            points, shares.deviation(points));
 }
-shareChart(1, 100)
+shares.bars(1, 100)
 
 // %% [markdown]
 // The printed figures are standard deviations over twenty rings. A single arc typically deviates by about its own average length. In a sum
@@ -381,38 +268,16 @@ class RandomTrees {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: serve(trees, requests, pages), which sends requests for random pages; busiest(trees); drawTree(trees) for one page
+// %%
 RandomTrees serve(RandomTrees trees, int requests, int pages) {
     var random = Keyed.stream(1, 0, 0);
-    for (int i = 0; i < requests; i++) trees.request("page " + random.nextInt(pages), random);
+    for (int i = 0; i < requests; i++)
+        trees.request("page " + random.nextInt(pages), random);
     return trees;
 }
-int busiest(RandomTrees trees) { return Collections.max(trees.atCache.values()); }
-Object drawTree(RandomTrees trees) {
-    String title = "Requests that reach the home server: " + trees.atHome;
-    var levels = new ArrayList<String>();                                   // the leaves first
-    for (int first = 0, width = 1; first < trees.nodes; first += width, width *= trees.d) {
-        var names = IntStream.range(first, Math.min(first + width, trees.nodes)).mapToObj(i -> "node" + i).toList();
-        levels.addFirst(String.join(" ", names));
-    }
-    if (trees.nodes > 9 || levels.size() > 4) return title + " (the tree is too large to draw)";
-    var tree = sketch(title, levels.toArray(String[]::new)).role("node0", "home server").holds("node0", "requests: " + trees.atHome)
-            .subtitle("one page; d = %d, q = %d; clients ask the leaves".formatted(trees.d, trees.q));
-    for (int node = trees.nodes - 1; node > 0; node--) {
-        int asked = trees.atNode.getOrDefault("page 0/" + node, 0);
-        int passed = trees.atHome > trees.d * trees.q ? asked : Math.min(asked, trees.q);      // without rule 2, all are passed on
-        String name = "node" + node, parent = "node" + trees.parent(node);
-        String what = trees.parent(node) == 0 ? "The home server" : parent;
-        tree = tree.role(name, "cache").holds(name, "requests: " + asked)
-                .arrow(name, parent, "asks " + passed + "×", what + " gets only the requests that its children pass on.");
-    }
-    return tree;
-}
-
-// %%
 var small = new RandomTrees(7, 2, 3);      // nodes, d, q
-drawTree(serve(small, 1_000, 1))           // requests, pages
+serve(small, 1_000, 1);                    // requests, pages
+drawTree(small.nodes, small.d, small.q, small::parent, small.atHome, small.atNode)
 
 // %% [markdown]
 // The four leaves share the 1,000 requests. Each passes on its first three and answers the rest itself. In general, a node asks its parent
@@ -502,30 +367,11 @@ grade("18-ring", MyRing.class)
 //
 // Take an extreme case, in which each client knows only about half of the caches, chosen at random.
 
-// %% jupyter={"source_hidden": true}
-// Helper: disagreement(scheme, caches, clients, chance), the spread and load of 1,000 keys if a client knows each cache with this chance
-record Damage(double spread, int load) {
-    public String toString() { return "average spread %.1f caches, highest load %d of 1,000 keys".formatted(spread, load); }
-}
-Damage disagreement(Scheme scheme, int caches, int clients, double chance) {
-    var random = Keyed.stream(1, 0, 0);
-    long[] keys = keys(1_000);
-    var keysAt = new TreeMap<String, Set<Long>>();
-    for (int client = 0; client < clients; client++) {
-        var view = servers(caches).stream().filter(_ -> random.chance(chance)).toList();
-        if (view.isEmpty()) continue;
-        LongFunction<String> owner = scheme.over(view);
-        for (long key : keys) keysAt.computeIfAbsent(owner.apply(key), _ -> new HashSet<>()).add(key);
-    }
-    var loads = keysAt.values().stream().mapToInt(Set::size).summaryStatistics();
-    return new Damage((double) loads.getSum() / keys.length, Math.max(0, loads.getMax()));
-}
-
 // %%
 int caches = 64, clients = 64;
 double known = 0.5;                        // the chance that a client knows a cache
-Damage byModN = disagreement(modN, caches, clients, known);
-Damage byRing = disagreement(ring, caches, clients, known);
+Damage byModN = site.disagreement(modN, caches, clients, known);
+Damage byRing = site.disagreement(ring, caches, clients, known);
 System.out.println("hash mod n: " + byModN + "\nring:       " + byRing);
 
 // %% [markdown]
@@ -539,19 +385,22 @@ System.out.println("hash mod n: " + byModN + "\nring:       " + byRing);
 
 // %% tags=["check"]
 {
-    assert Math.abs(largest(1, 3_000) - 2.93) < 0.07 && largest(100, 30) < 1.2 : largest(1, 3_000) + " " + largest(100, 30);
+    assert Math.abs(shares.largest(1, 3_000) - 2.93) < 0.07 && shares.largest(100, 30) < 1.2 : shares.largest(1, 3_000) + " " + shares.largest(100, 30);
     for (int v : List.of(1, 10, 100, 1_000)) {
-        double ratio = deviation(v) * Math.sqrt(v) / 100;
+        double ratio = shares.deviation(v) * Math.sqrt(v) / 100;
         assert ratio > 0.8 && ratio < 1.1 : v + " points: " + ratio;
     }
     assert byRing.spread() > 6 && byRing.spread() < 7 && byModN.spread() > 4 * byRing.spread() : byRing + "; " + byModN;
     assert byModN.load() > 3 * byRing.load() : byRing + "; " + byModN;
-    double doubled = disagreement(ring, 64, 128, 0.5).spread();
+    double doubled = site.disagreement(ring, 64, 128, 0.5).spread();
     assert Math.abs(doubled - byRing.spread() - 1) < 0.3 : doubled;
 }
 
 // %% tags=["check"] without="RULE 1"
-{ assert deviation(100) == deviation(1) && deviation(100) > 70 : deviation(100); }
+{
+    var without = new Shares((view, points) -> new HashRing(view, points).points);
+    assert without.deviation(100) == without.deviation(1) && without.deviation(100) > 70 : without.deviation(100);
+}
 
 // %% [markdown]
 // ### Why each page has its own tree
@@ -564,6 +413,7 @@ class OneTree extends RandomTrees {
     OneTree(int nodes, int d, int q) { super(nodes, d, q); }
     @Override String cacheFor(String page, int n) { return super.cacheFor("all", n); }
 }
+int busiest(RandomTrees trees) { return Collections.max(trees.atCache.values()); }
 for (int pages : List.of(1, 10_000)) {
     int nodes = 100, d = 4, q = 10, requests = 10_000;
     int shared = busiest(serve(new OneTree(nodes, d, q), requests, pages));
@@ -615,10 +465,10 @@ Scheme jump = view -> key -> {
     return view.get(owner);
 };
 "Keys that move: %.1f%% with rendezvous hashing, %.1f%% with jump hash"
-        .formatted(moved(rendezvous), moved(jump))
+        .formatted(site.moved(rendezvous), site.moved(jump))
 
 // %% tags=["check"]
-{ for (Scheme scheme : List.of(rendezvous, jump)) assert Math.abs(moved(scheme) - 100 / 11.0) < 0.5 : moved(scheme); }
+{ for (Scheme scheme : List.of(rendezvous, jump)) assert Math.abs(site.moved(scheme) - 100 / 11.0) < 0.5 : site.moved(scheme); }
 
 // %% [markdown]
 // Neither method needs a map of points, and both give even shares without virtual nodes. But each has a price. Rendezvous hashing looks at
@@ -692,8 +542,8 @@ Scheme jump = view -> key -> {
 //
 // ### Further
 //
-// - `site(250, Map.of("all on A", view -> key -> "A"))` sends every item to the same cache server. What happens to the database now when
-//   the eleventh server joins? Why is this still a bad rule?
+// - `site.addCache(250, Map.of("all on A", view -> key -> "A"))` sends every item to the same cache server. What happens to the database
+//   now when the eleventh server joins? Why is this still a bad rule?
 // - Bounded loads take only a few lines to add to your ring: call `replicas(key, 10)` and take the first server that has less than 1.1
 //   times the average load. How many keys move now when a server joins?
 // - G. DeCandia and others, [*Dynamo*](https://www.allthingsdistributed.com/files/amazon-dynamo-sosp2007.pdf), SOSP 2007, sections 4.2 and
