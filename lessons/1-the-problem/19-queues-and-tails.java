@@ -173,19 +173,8 @@ var question = "At 90% load a request takes 10 ms. How long does it take at 99%?
 predict(question, "", "about 11 ms", "about 20 ms", "about 50 ms", "about 100 ms")
 
 // %% jupyter={"source_hidden": true}
-// Helper: meanResponse(load, requests) fills in the table above for millions of requests, which is faster than simulating a node
-double meanResponse(double load, int requests) {
-    var random = new SplittableRandom(1);
-    double wait = 0, sum = 0;
-    for (int i = 0; i < requests; i++) {
-        double service = -Math.log(1 - random.nextDouble()), gap = -Math.log(1 - random.nextDouble()) / load;
-        sum += wait + service;
-        wait = Math.max(0, wait + service - gap);          // the next request waits for whatever is left when it arrives
-    }
-    return sum / requests;
-}
-double at99 = meanResponse(0.99, 20_000_000);              // at such a load, the average converges very slowly
-reveal(question, at99 < 15 ? "about 11 ms" : at99 < 35 ? "about 20 ms" : at99 < 75 ? "about 50 ms" : "about 100 ms")
+// The answer to the prediction; at such a load, the average takes millions of requests to settle
+reveal(question, howSlow(meanResponse(0.99, 20_000_000)))
 
 // %% [markdown]
 // A tenth more load makes requests ten times as slow.
@@ -210,21 +199,13 @@ reveal(question, at99 < 15 ? "about 11 ms" : at99 < 35 ? "about 20 ms" : at99 < 
 // clear a backlog. From 90% to 99% load, that fraction falls from 10% to 1%. In section 1 it fell from 15% to 5.6%, hence the factor of
 // nearly three.
 
-// %% jupyter={"source_hidden": true}
-// Helper: loadChart(loads), the mean response time of a Router at each of these loads, beside the formula
-double[] measuredAt(double... loads) {
-    return Arrays.stream(loads).map(load -> cluster(1, () -> new Router(load / 100)).withoutFields().events(150_000).run().node(0).meanMs())
-            .toArray();
-}
-Chart loadChart(double... loads) {
-    double[] percents = IntStream.rangeClosed(0, 95).asDoubleStream().toArray();
-    return chart("Mean response time against load").subtitle("one router, S = 1 ms; 75,000 requests per point")
-            .x("load (%)").y("mean response time (ms)").yFrom(0).points("measured", loads, measuredAt(loads))
-            .paper("S / (1 − load)", percents, Arrays.stream(percents).map(p -> 1 / (1 - p / 100)).toArray());
-}
-
 // %%
-loadChart(20, 50, 70, 80, 90)                  // loads in percent
+double measuredAt(double percent) {
+    return cluster(1, () -> new Router(percent / 100)).withoutFields()
+            .events(150_000).run().node(0).meanMs();
+}
+double[] loads = {20, 50, 70, 80, 90};         // in percent
+loadChart(loads, percent -> measuredAt(percent))
 
 // %% [markdown]
 // By the formula, going from 80% to 90% load adds 5 ms, more than going all the way from 0 to 80%. This is why operators leave headroom.
@@ -271,8 +252,9 @@ double rejected = 1 - (double) shedding.completed / shedding.arrivals;
     double[] one = little(1, 0.8), four = little(4, 0.8);
     for (double[] m : List.of(one, four)) assert Math.abs(m[0] / (m[1] * m[2]) - 1) < 0.02 : Arrays.toString(m);
     assert four[2] < one[2] / 2 : four[2];
+    double at99 = meanResponse(0.99, 20_000_000);
     assert Math.abs(at99 - 100) < 5 && Math.abs(meanResponse(0.9, 3_000_000) - 10) < 0.5 : at99;
-    double[] took = measuredAt(50, 80, 90);
+    double[] took = {measuredAt(50), measuredAt(80), measuredAt(90)};
     assert Math.abs(took[0] - 2) < 0.2 && Math.abs(took[1] - 5) < 0.5 && Math.abs(took[2] - 10) < 1.2 : Arrays.toString(took);
     assert shedding.meanMs() < 20 && rejected > 0.06 && rejected < 0.1 : rejected;
 }
@@ -288,13 +270,7 @@ assert cluster(1, () -> new Router(8.5 / 8, 20)).withoutFields().run(seconds(20)
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a request fans out to two leaves
-sketch("A page waits for its slowest leaf", "user", "root", "leaf1 leaf2").subtitle("a fan-out of two")
-        .icon("user", "person")
-        .holds("root", "needs every response").holds("leaf1", "idle").holds("leaf2", "has a long queue")
-        .arrow("user", "root", "search", "The user sends one request.")
-        .arrow("root", "leaf1", "query", "The root asks leaf1.").arrow("root", "leaf2", "query", "It asks leaf2 at the same time.")
-        .arrow("leaf1", "root", "10 ms", "One responds in 10 ms.").arrow("leaf2", "root", "1 s", "The other takes a second.")
-        .arrow("root", "user", "page", "So the page takes a second too.")
+slowestLeaf()
 
 // %% [markdown]
 // Averages hide rare slow responses, so we describe latency by *percentiles*. The 99th percentile, **p99** for short, is the time within
@@ -307,32 +283,12 @@ sketch("A page waits for its slowest leaf", "user", "root", "leaf1 leaf2").subti
 var pages = "How many of these pages take a second?";
 predict(pages, "", "1 %", "10 %", "37 %", "63 %")
 
-// %% jupyter={"source_hidden": true}
-// Helpers: slowPages(leaves, oneIn), the percentage of 2,500 random pages that meet a slow leaf; fanOutChart(oneIn, …)
-double slowPages(int leaves, int oneIn) {
-    var random = new SplittableRandom(1);
-    return IntStream.range(0, 2_500).filter(page -> random.ints(leaves, 0, oneIn).anyMatch(draw -> draw == 0)).count() / 25.0;
-}
-Chart fanOutChart(int... rarities) {
-    var chart = chart("Slow pages against fan-out, by how often a leaf is slow")
-            .subtitle("2,500 random pages per point")
-            .x("leaves per page").y("slow pages (%)").logX().yFrom(0).yTo(100);
-    double[] tried = {1, 10, 100, 2_000}, all = DoubleStream.iterate(1, n -> n <= 2_000, n -> n * 1.1).toArray();
-    for (int oneIn : rarities) {
-        String name = "1 in %,d".formatted(oneIn);
-        chart.points(name, tried, Arrays.stream(tried).map(n -> slowPages((int) n, oneIn)).toArray())
-                .formula(name, all, Arrays.stream(all).map(n -> 100 * (1 - Math.pow(1 - 1.0 / oneIn, n))).toArray());
-    }
-    return chart;
-}
-
 // %%
 fanOutChart(100, 1_000, 10_000)                // a leaf is slow once in this many
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from those pages
-double slowShare = slowPages(100, 100);
-reveal(pages, slowShare < 5 ? "1 %" : slowShare < 23 ? "10 %" : slowShare < 50 ? "37 %" : "63 %")
+reveal(pages, howManySlow(slowPages(100, 100)))
 
 // %% [markdown]
 // A page is quick only if *all* its leaves are. With two independent leaves, that has probability 0.99 × 0.99 = 98%; with a hundred,
@@ -367,6 +323,7 @@ reveal(pages, slowShare < 5 ? "1 %" : slowShare < 23 ? "10 %" : slowShare < 50 ?
 
 // %% tags=["check"]
 {
+    double slowShare = slowPages(100, 100);
     assert Math.abs(slowShare - 63.4) < 2.5 && Math.abs(slowPages(2_000, 10_000) - 18.1) < 2.5 : slowShare;
     assert Math.round(100 * Math.pow(0.99, 100)) == 37 && Math.round(100 * (1 - Math.pow(0.98, 100))) == 87 : "the arithmetic";
 }
@@ -425,12 +382,7 @@ class SendBoth extends FrontEnd {
 
 // %% jupyter={"source_hidden": true}
 // Drawing: one hedged read
-sketch("A hedged request goes around a busy replica", "front-end", "replica1 replica2").subtitle("one read, with a timer of 10 ms")
-        .holds("replica1", "busy with background work").holds("replica2", "idle")
-        .arrow("front-end", "replica1", "read", "The read is stuck in a queue, behind background work.")
-        .arrow("front-end", "replica2", "the same read", "After 10 ms without an answer, the front end asks a second replica.")
-        .arrow("replica2", "front-end", "answer", "That replica is free, and answers.")
-        .arrow("front-end", "replica1", "cancel", "The front end cancels the first request.")
+aroundBusyReplica()
 
 // %% [markdown]
 // You will write this front end in the exercise. Until then, we use the library's `Hedging`.
@@ -440,21 +392,11 @@ var hedge = "Without hedging, p99.9 is about 380 ms. "
         + "What is it if a second request is sent after 10 ms?";
 predict(hedge, "", "about 300 ms", "about 190 ms", "about 60 ms", "about 14 ms")
 
-// %% jupyter={"source_hidden": true}
-// Helpers: measure(front) serves requests for 150 s; percentile(p, times); tailChart(title)
-record Measured(double[] reads, double extraPercent) {}
+// %%
 Measured measure(Supplier<FrontEnd> front) {
     var nodes = serve(front, Replica::new, seconds(150)).nodes();
-    return new Measured(FrontEnd.in(nodes).readTimes(), 100.0 * Replica.requests(nodes) / FrontEnd.in(nodes).asked().size() - 100);
+    return Measured.of(nodes, Replica.requests(nodes));
 }
-double percentile(double percent, double[] times) {
-    return Arrays.stream(times).sorted().toArray()[(int) Math.ceil(times.length * percent / 100) - 1];
-}
-Chart tailChart(String title) {
-    return Chart.tail(title).subtitle("150 s of requests; reads only").y("response time (ms)").logY();
-}
-
-// %%
 var single = measure(() -> singleRequests());
 var hedging = measure(() -> new Hedging(ms(10)));
 var both = measure(SendBoth::new);
@@ -465,8 +407,7 @@ tailChart("Hedging adds %.1f%% more requests; sending both adds %.0f%%"
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from those runs
-double hedgedTail = percentile(99.9, hedging.reads());
-reveal(hedge, hedgedTail < 35 ? "about 14 ms" : hedgedTail < 120 ? "about 60 ms" : hedgedTail < 245 ? "about 190 ms" : "about 300 ms")
+reveal(hedge, hedgedTailOf(hedging))
 
 // %% [markdown]
 // The further right, the rarer the response. Without hedging, the line jumps near p98, because 2% of the reads meet background work. With
@@ -503,7 +444,7 @@ few.touch().title("Suppose one request is 20 ms late. Does it matter which?")
 
 // %% tags=["check"]
 {
-    double before = percentile(99.9, single.reads());
+    double before = percentile(99.9, single.reads()), hedgedTail = percentile(99.9, hedging.reads());
     assert Math.abs(before - 380) < 15 && hedgedTail > 11 && hedgedTail < 17 : before + " " + hedgedTail;
     assert percentile(97, single.reads()) < 10 && percentile(99, single.reads()) > 100 : "the jump near p98";
     assert Math.abs(hedging.extraPercent() - 2) < 0.5 && Math.abs(both.extraPercent() - 90) < 2 : hedging.extraPercent();
@@ -638,16 +579,13 @@ class Staggered extends SendBoth {
     }
 }
 
-// %% jupyter={"source_hidden": true}
-// Helpers: tied(gap) serves tied requests for 40 s; summary(measured) puts the result into words
-Measured tied(Duration gap) {
-    var nodes = serve(() -> new Staggered(gap), TiedReplica::new, seconds(40)).nodes();
-    int executed = nodes.stream().mapToInt(node -> node instanceof TiedReplica replica ? replica.executed : 0).sum();
-    return new Measured(FrontEnd.in(nodes).readTimes(), 100.0 * executed / FrontEnd.in(nodes).asked().size() - 100);
-}
-String summary(Measured m) { return "p99 %.1f ms, %.1f%% extra work".formatted(percentile(99, m.reads()), m.extraPercent()); }
-
 // %%
+Measured tied(Duration gap) {
+    var run = serve(() -> new Staggered(gap), TiedReplica::new, seconds(40));
+    int executed = 0;
+    for (var replica : run.nodesOf(TiedReplica.class)) executed += replica.executed;
+    return Measured.of(run.nodes(), executed);
+}
 var together = tied(micros(0));
 var staggered = tied(micros(500));
 "tied, sent together: " + summary(together)
@@ -827,33 +765,8 @@ assert tied(micros(500)).extraPercent() > 85 : "without cancellations";
 // leaves to match its p50 for all leaves. We also build pages of 1,000 reads from section 4's runs, as in the paper's hedging benchmark.
 
 // %% jupyter={"source_hidden": true}
-// Helpers: leafTimes(share), when that share of 8,000 leaves has responded; pagesOf(reads), the slowest of 1,000 reads
-double[] leafTimes(double share) {
-    var leaf = Distribution.logNormal(ms(1), Math.log(5) / 1.645);         // half within 1 ms, 95% within 5 ms
-    var random = new SplittableRandom(1);
-    return IntStream.range(0, 200).mapToDouble(page -> {
-        long[] draws = random.longs(8_000, 0, Long.MAX_VALUE).sorted().toArray();      // a larger draw stands for a longer time
-        return leaf.nanos(draws[(int) (8_000 * share) - 1] << 1) / 1e6;
-    }).toArray();
-}
-double[] pagesOf(double[] reads) {
-    var random = new SplittableRandom(1);
-    return IntStream.range(0, 2_000)
-            .mapToDouble(page -> random.ints(1_000, 0, reads.length).mapToDouble(i -> reads[i]).max().orElseThrow()).toArray();
-}
-String three(double[] times) {
-    return "%.0f / %.0f / %.0f ms".formatted(percentile(50, times), percentile(95, times), percentile(99, times));
-}
-
-// %% jupyter={"source_hidden": true}
-// The comparison
-double[] allLeaves = leafTimes(1), mostLeaves = leafTimes(0.95);
-double[] plainPages = pagesOf(single.reads()), hedgedPages = pagesOf(hedging.reads());
-comparison("The Tail at Scale and our models, p50 / p95 / p99")
-        .row("all leaves", "40 / 87 / 140 ms", three(allLeaves), "our p50 is fitted")
-        .row("95% of the leaves", "12 / 32 / 70 ms", three(mostLeaves), "ours follows from the fitted p95 of one leaf")
-        .row("1,000 reads", "p99.9: 1,800 ms", three(plainPages), "our pauses last only 400 ms")
-        .row("1,000 hedged reads", "p99.9: 74 ms", three(hedgedPages), "our second replica may be pausing too")
+// Table: the paper's percentiles, and those of our models
+besideThePaper(single.reads(), hedging.reads())
 
 // %% [markdown]
 // In the second row, our independent leaves are utterly predictable: 95% of them respond within about 5 ms, every time. Google's are not,
@@ -869,6 +782,10 @@ comparison("The Tail at Scale and our models, p50 / p95 / p99")
 
 // %% tags=["check"]
 {
-    assert Arrays.stream(mostLeaves).allMatch(t -> t > 4 && t < 6) && Math.abs(percentile(50, allLeaves) - 40) < 5 : three(allLeaves);
-    assert percentile(50, plainPages) > 10 * percentile(50, hedgedPages) && percentile(95, hedgedPages) > 100 : three(hedgedPages);
+    double[] allLeaves = leafTimes(1), mostLeaves = leafTimes(0.95);
+    double[] plainPages = pagesOf(single.reads()), hedgedPages = pagesOf(hedging.reads());
+    assert Arrays.stream(mostLeaves).allMatch(t -> t > 4 && t < 6) && Math.abs(percentile(50, allLeaves) - 40) < 5
+            : threePercentiles(allLeaves);
+    assert percentile(50, plainPages) > 10 * percentile(50, hedgedPages) && percentile(95, hedgedPages) > 100
+            : threePercentiles(hedgedPages);
 }
