@@ -31,64 +31,8 @@ lesson("19u-wrap-up", "0.1")
 // twice (safety). What does it take to keep both promises under three kinds of fault? We start with a single attempt, and change one thing
 // at a time.
 
-// %% jupyter={"source_hidden": true}
-// Helpers: a design, a server that counts likes, and a client that resends to the servers that have not responded
-record Design(int attempts, boolean filter, int servers, int needed) {
-    String name() {
-        return (attempts == 1 ? "one attempt" : attempts + " attempts") + (filter ? ", filter" : "")
-                + (servers == 1 ? "" : ", " + needed + " of " + servers + " replicas");
-    }
-}
-class Tally extends Node<String> {
-    final Stub filter;
-    int likes;
-    Tally(Design design) { filter = design.filter() ? new Remembering() : null; }
-    @Override protected void receive(NodeId from, String like) {
-        if (filter == null) likes++;
-        else filter.handle(from.name(), 1, 0, () -> ++likes);
-        send(from, "ack");
-    }
-}
-class Clicker extends Node<String> {
-    final Design design;
-    final Set<NodeId> acks = new TreeSet<>();
-    int attempts;
-    Clicker(Design design) { this.design = design; }
-    boolean confirmed() { return acks.size() >= design.needed(); }
-    @Override protected void start() { after(ms(10), "try"); }
-    @Override protected void receive(NodeId from, String msg) {
-        if (msg.equals("ack")) { acks.add(from); return; }
-        if (confirmed() || attempts++ >= design.attempts()) return;
-        for (NodeId server : peers()) if (!acks.contains(server)) send(server, "like");
-        after(ms(50), "try");
-    }
-}
-
-// %% jupyter={"source_hidden": true}
-// Helper: compare(loss, delay, designs), a table of how each design fares under each fault
-Matrix withOutcome(Matrix table, Design design, String fault, Cluster<Node<?>> setup) {
-    var runs = IntStream.rangeClosed(1, 20).mapToObj(seed -> setup.seed(seed).run()).toList();
-    long repeated = runs.stream().filter(run -> run.nodesOf(Tally.class).stream().anyMatch(server -> server.likes > 1)).count();
-    long silent = runs.stream().filter(run -> !run.nodesOf(Clicker.class).getFirst().confirmed()).count();
-    var words = new StringJoiner(", ").setEmptyValue("all 20");
-    if (repeated > 0) words.add(repeated + " overcounted");
-    if (silent > 0) words.add(silent + " unconfirmed");
-    return table.cell(design.name(), fault, repeated + silent == 0, words.toString());
-}
-Matrix compare(double loss, Duration delay, Design... designs) {
-    var table = Matrix.of("Is a click confirmed, and counted only once?", "design").subtitle("20 clicks in each cell");
-    for (Design design : new LinkedHashSet<>(List.of(designs))) {
-        var calm = cluster(design.servers(), () -> new Tally(design)).with(1, () -> new Clicker(design))
-                .latency(uniform(ms(2), ms(10))).withoutFields();
-        table = withOutcome(table, design, "lost messages", calm.loss(loss));
-        table = withOutcome(table, design, "a slow server", calm.fault(new Fault.Slow(ms(0), null, 0, delay)));
-        table = withOutcome(table, design, "a crashed server", calm.crash(0, ms(5)));
-    }
-    return table;
-}
-
 // %%
-var designs = compare(0.2,             // the share of messages that are lost
+var designs = compareDesigns(0.2,      // the share of messages that are lost
         ms(80),                        // added to the slow server's responses
         // attempts (50 ms apart), duplicate filter?, replicas, how many must answer
         new Design(1, false, 1, 1),
@@ -108,7 +52,7 @@ designs
 
 // %% tags=["check"]
 {
-    BiFunction<Double, Design, String> row = (lost, design) -> compare(lost, ms(80), design).text();
+    BiFunction<Double, Design, String> row = (lost, design) -> compareDesigns(lost, ms(80), design).text();
     var outcomes = java.util.regex.Pattern.compile("all 20|overcounted|unconfirmed").matcher(designs.text());
     assert outcomes.results().map(found -> found.group()).toList().equals(List.of(
             "unconfirmed", "all 20", "unconfirmed",
@@ -126,26 +70,6 @@ designs
 //
 // Which clock can tell what caused what? Four nodes exchange messages and stamp their events, and we check each pair of stamps from
 // different nodes against what really happened.
-
-// %% jupyter={"source_hidden": true}
-// Helper: a table of what the timestamps of three kinds of clock tell about causes
-Matrix withClock(Matrix table, String clock, Stamps.Pairs pairs) {
-    long missed = pairs.missed(), concurrent = pairs.concurrent();
-    return table.cell(clock, "is a cause always stamped earlier?", missed == 0,
-                    missed == 0 ? "yes" : "no, %,d pairs are the wrong way round".formatted(missed))
-            .cell(clock, "can you spot concurrent events?", concurrent == 0,
-                    concurrent == 0 ? "yes" : "no, %,d such pairs look ordered".formatted(concurrent));
-}
-Matrix compareClocks(Duration skew, Duration latency) {
-    Duration end = ms(500);
-    Function<Cluster<?>, Trace> traceOf = nodes -> nodes.latency(constant(latency)).skew(skew).withoutFields().run(end).trace();
-    Trace counters = traceOf.apply(cluster(4, Traffic.with(LamportClock::new, 20)));
-    Trace vectors = traceOf.apply(cluster(4, VectorTraffic.with(distsys.algo.clock.VectorClock::new, 20)));
-    var table = Matrix.of("What do two timestamps tell you?", "clock").subtitle("one run of four nodes");
-    table = withClock(table, "physical", Stamps.pairs(counters, end,
-            (a, b) -> LogLine.of(a.event()).clock().compareTo(LogLine.of(b.event()).clock()) < 0));
-    return withClock(withClock(table, "Lamport", Stamps.byClock(counters, end)), "vector", Stamps.byVector(vectors, end));
-}
 
 // %%
 var skew = ms(40);                     // the most by which two physical clocks differ
