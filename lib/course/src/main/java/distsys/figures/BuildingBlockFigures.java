@@ -42,7 +42,7 @@ public final class BuildingBlockFigures {
         }
 
         @Override protected void receive(NodeId from, Object msg) {
-            int picture = (int) (1_000 * Math.pow(random().nextDouble(), 3));
+            int picture = (int) (1_000 * StrictMath.pow(random().nextDouble(), 3));
             sent++;
             send(members().getFirst(), new Request(sent, picture, sent % 10 == 0));
             start();
@@ -163,7 +163,8 @@ public final class BuildingBlockFigures {
     public static double extraLookups(double limit) {
         double users = 150e6;
         return IntStream.range(0, 150_000)
-                .mapToDouble(rank -> Math.min(31e6, 15 * Math.pow((rank + 0.5) / users, -1 / 1.1)))
+                .mapToDouble(rank -> 15 * StrictMath.pow((rank + 0.5) / users, -1 / 1.1))
+                .map(followers -> Math.min(31e6, followers))
                 .filter(followers -> followers > limit).sum() / users;
     }
 }
