@@ -1,10 +1,11 @@
-// %% [markdown] tags=["edition:2"]
+// %% [markdown] tags=["edition:3"]
 // # 29u · Wrap-up: file systems and MapReduce
 //
 // **How do many unreliable machines store and process one data set?**
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.FileSystemsReviewFigures.*;
 import distsys.algo.failover.*;
 import distsys.algo.gfs.Chunkserver;
 import distsys.algo.gfs.Data;
@@ -28,94 +29,6 @@ lesson("29u-wrap-up", "0.1")
 //
 // We give each system three servers, and about one piece of work every two seconds: a write, a record append or a map task. Then we crash
 // the same server in all three.
-
-// %% jupyter={"source_hidden": true}
-// Helper: a GFS master that gives each lease to the servers that answer, and also plays the client
-class LeaseMaster extends Node<Object> {
-    enum Timer { APPEND, OFFER, GRANT }
-    static final int CHUNK = 0;
-    final Duration term;
-    final TreeMap<NodeId, Duration> asked = new TreeMap<>();
-    NodeId primary = members().get(1);
-    int version;
-
-    LeaseMaster(Duration term) { this.term = term; }
-
-    @Override protected void start() {
-        after(ms(0), Timer.OFFER);
-        after(seconds(1), Timer.APPEND);
-    }
-
-    @Override protected void receive(NodeId from, Object msg) {
-        switch (msg) {
-            case Timer.APPEND -> {
-                send(primary, new Primary.Append(CHUNK, new Data("record", 1)));
-                after(seconds(2), Timer.APPEND);
-            }
-            case Timer.OFFER -> {
-                asked.clear();
-                broadcast(new Primary.LeaseOffer(CHUNK));
-                after(ms(3), Timer.GRANT);             // just over a round trip
-            }
-            case Primary.LeaseRequest request -> asked.put(from, request.askedAt());
-            case Timer.GRANT -> grant();
-            default -> { }
-        }
-    }
-
-    void grant() {
-        primary = asked.firstKey();
-        version++;
-        var secondaries = List.copyOf(asked.tailMap(primary, false).keySet());
-        var lease = new Primary.Lease(CHUNK, version, secondaries, (int) term.toMillis());
-        send(primary, new Primary.LeaseGrant(lease, asked.get(primary)));
-        after(term, Timer.OFFER);
-    }
-}
-
-// %% jupyter={"source_hidden": true}
-// Helpers and drawing: run each system with one crash, and count its finished work at each second
-int lastSecond = 90;
-
-double[] finished(Cluster<?> system, int node, Duration crashAt, boolean replicated) {
-    var run = system.latency(constant(ms(1))).crash(node, crashAt).withoutFields().run(seconds(lastSecond)).orThrow();
-    var done = run.trace().ofKind(Kind.SEND).stream().filter(event -> event.type().equals("Done")).toList();
-    var surviving = done.stream().filter(event -> replicated || event.node().index() != node).toList();
-    return IntStream.rangeClosed(0, lastSecond).mapToLong(second -> seconds(second).toNanos()).mapToDouble(now ->
-            (now < crashAt.toNanos() ? done : surviving).stream().filter(event -> event.time() <= now).count()).toArray();
-}
-double[] writes(int server, Duration crashAt, Duration timeout) {
-    var database = cluster(1, () -> new Watchman(timeout)).with(3, Server::new).with(1, () -> new Customer(seconds(2)));
-    return finished(database, server, crashAt, true);
-}
-double[] appends(int server, Duration crashAt, Duration lease) {
-    return finished(cluster(1, () -> new LeaseMaster(lease)).with(3, Chunkserver::new), server, crashAt, true);
-}
-double[] mapOutputs(int worker, Duration crashAt) {
-    int tasks = 60;
-    var split = new Split("split", Sort.input(1).getFirst().text(), 295_000_000);      // six seconds of work
-    var job = cluster(1, Master::new).with(1, () -> new UserProgram(tasks, 1))
-            .with(3, () -> new Worker<>(new Sort(), Collections.nCopies(tasks, split)));
-    return finished(job, worker + 1, crashAt, false);                                  // node 1 is the user's program
-}
-/** The drop in a curve, if it has one, and otherwise its longest flat stretch. */
-String cost(double[] work) {
-    int longest = 0, since = 0;
-    for (int second = 1; second < work.length; second++) {
-        if (work[second] < work[second - 1]) return "loses finished work";
-        longest = Math.max(longest, second - since);
-        if (work[second] > work[since]) since = second;
-    }
-    return (since + longest == lastSecond ? "still waits after " : "longest wait ") + longest + " s";
-}
-Chart drawCosts(int victim, Duration crashAt, Duration timeout, Duration lease) {
-    double[] times = IntStream.rangeClosed(0, lastSecond).asDoubleStream().toArray();
-    double[] written = writes(victim, crashAt, timeout), appended = appends(victim, crashAt, lease), mapped = mapOutputs(victim, crashAt);
-    return Chart.of("What does the crash of server " + victim + " cost?").x("time (s)").y("finished work that still exists")
-            .steps("primary-backup", times, written).number("primary-backup", cost(written))
-            .steps("GFS", times, appended).number("GFS", cost(appended))
-            .steps("MapReduce", times, mapped).number("MapReduce", cost(mapped)).mark(crashAt.toSeconds(), "crash");
-}
 
 // %%
 int victim = 1;                        // 1, 2 or 3; server 1 is the first primary
