@@ -143,7 +143,7 @@ test('a stopped cell stays stopped after a reload', async ({ page, lab }) => {
 });
 
 test('a moved or split cell keeps its hidden helper and its secret', async ({ page, lab }) => {
-  const drawing = lesson.cells.find(({ source }) => source.includes('class Sleepy'));
+  const drawing = lesson.cells.find(({ source }) => source.includes('writesIn('));
   const asked = lesson.cells.find(({ source }) => source.startsWith('predict('));
   const helper = lesson.cells.find(({ source }) => source.includes('class Caller'));
   const user = lesson.cells.find(({ source }) => source.startsWith('var cut ='));

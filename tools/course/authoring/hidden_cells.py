@@ -25,8 +25,9 @@ def is_one_statement(source: str) -> bool:
         depth -= character in ")]}"
         outside += character * (depth == 0)
         depth += character in "([{"
-    statement = outside.strip()
-    return ";" not in statement.removesuffix(";") and "}" not in statement.removesuffix("};")
+    statement = outside.strip().removesuffix(";")
+    # Braces may only hold a variable's value, such as an array's elements.
+    return ";" not in statement and "{" not in statement.partition("=")[0]
 
 
 def is_short(cell: Cell) -> bool:

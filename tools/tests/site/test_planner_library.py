@@ -46,6 +46,19 @@ READ_ONLY = {
 # The methods and constructors that take an array, and leave it as it is. Only the kernel calls Requests.complete.
 KEEP_THEIR_ARRAYS = {"Chart": "band bars formula histogram line paper paperPoints points steps tally", "Outcome.Series": "new",
                      "HandlerTable": "satisfies", "Requests": "complete", "StrongComponents": "new", "Topologies": "add"}
+KEEP_THEIR_ARRAYS |= {
+    "ByzantineFigures": "tryEveryLie", "ClockFigures": "wrongOrderChart",
+    "DynamoFigures.Measured": "new", "ElectionFigures": "linePerRange median",
+    "EpidemicFigures": "steps", "EventualConsistencyFigures": "costChart",
+    "FailureModeFigures": "compareNetworks percentOver whenCertain", "FallacyFigures": "each",
+    "FileSystemsReviewFigures": "cost", "FlpFigures": "valences",
+    "GfsFigures": "both secondsAtRisk", "HashRingFigures": "max",
+    "LoadBalancingFigures.Chooser": "choose", "OverloadFigures": "contention",
+    "QueueFigures": "besideThePaper loadChart pagesOf percentile threePercentiles",
+    "QueueFigures.Measured": "new", "RealRaftFigures": "waitFor", "ShardingLabFigures": "scaling",
+    "SpannerFigures": "shortestSafeWait waitChart", "SwimFigures": "detectionChart spreadChart",
+    "YoungBloodsFigures": "mean percentileOf",
+}
 # javap's lines, once the packages are left out. A constructor has no result.
 TYPE = re.compile(r"public (?:\w+ )*?(?:class|interface) (?P<name>[\w.]+)(?P<supertypes>.*) \{")
 METHOD = re.compile(r"  (?:(?:public|protected|static|final|abstract|default|synchronized) )+(?:<.*?> )?"
