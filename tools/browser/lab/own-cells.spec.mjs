@@ -145,8 +145,11 @@ test('a stopped cell stays stopped after a reload', async ({ page, lab }) => {
 test('a moved or split cell keeps its hidden helper and its secret', async ({ page, lab }) => {
   const drawing = lesson.cells.find(({ source }) => source.includes('writesIn('));
   const asked = lesson.cells.find(({ source }) => source.startsWith('predict('));
-  const helper = lesson.cells.find(({ source }) => source.includes('class Caller'));
-  const user = lesson.cells.find(({ source }) => source.startsWith('var cut ='));
+  // An instructor's lesson may still have hidden helpers.
+  const hidden = lesson.cells.find(({ source }) => source.includes('oneAddition()'));
+  const helper = { ...hidden, source: '// Helper\nint parties() { return 4; }' };
+  const cut = lesson.cells.find(({ source }) => source.startsWith('var cut ='));
+  const user = { ...cut, source: cut.source.replace('cluster(4,', 'cluster(parties(),') };
   const [merged] = cellsOf([drawing.source.replace(/\n(?=.*$)/, '\n\n')], 'merged');
   lab.write(PATH, { ...lesson, cells: [lesson.cells[1], asked, merged, user, helper] });
   await lab.open(PATH);
