@@ -740,7 +740,8 @@ fasterThanAMessage(() -> new LocalReplica(true))
 //
 // ### Further
 //
-// - Run the quorum store in five equidistant regions. Do its slopes change?
+// - Run the quorum store in five equidistant regions. Do its slopes change? (`regions` makes only three, so build the cluster yourself,
+//   with `distances`.)
 // - Write the mirror image of *ordered writes*: a write is answered immediately, and a read waits until all writes by this server's
 //   clients have been applied. Is it still sequentially consistent?
 // - In `sample`, make the clocks differ by 300 ms (`skew`). Which columns of the table in section 4 change for *last writer

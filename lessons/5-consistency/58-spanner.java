@@ -108,8 +108,8 @@ var question = "After assigning a timestamp, how long must a shop wait to be saf
 predict(question, "", "4 ms", "8 ms", "16 ms")
 
 // %%
+var errors = List.of(-4, -3, -2, -1, 0, 1, 2, 3, 4);         // in ms
 long wrongOrders(int wait) {
-    var errors = List.of(-4, -3, -2, -1, 0, 1, 2, 3, 4);     // in ms
     long count = 0;
     for (int a : errors) for (int b : errors) {
         var run = twoShops(() -> new Shop(a, wait), () -> new Shop(b, wait))
@@ -119,8 +119,8 @@ long wrongOrders(int wait) {
     return count;
 }
 double[] wrong = IntStream.rangeClosed(0, 10)                // waits, in ms
-        .mapToDouble(wait -> wrongOrders(wait)).toArray();   // of the 81
-waitChart(wrong)
+        .mapToDouble(wait -> wrongOrders(wait)).toArray();   // of all pairs
+waitChart(errors, wrong)
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction: the shortest wait with no wrong order

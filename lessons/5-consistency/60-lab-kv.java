@@ -927,6 +927,13 @@ stress(MyStore::new, asker, 50)            // 50 is the number of seeds
             && hasTwo(badDay(Naive::new, asker)) : "the crash causes a duplicate";
     assert !lastRead(badDay(FromMemory::new, asker)).contains("cake") : "the partition exposes a stale read";
     assert storePage("", Naive.class, asker, 1).text().contains("on the course’s Raft, does not pass") : "the page reports a failure";
+    class Brittle extends Filters {                    // throws only in the random runs, which use the key x
+        @Override ClientReply execute(Wanted c) {
+            if (c.what().equals(new Get("x"))) throw new IllegalStateException("brittle");
+            return super.execute(c);
+        }
+    }
+    assert storePage("", Brittle.class, asker, 1).page().contains("2 of 3 targets met") : "a random run that throws does not pass";
 
     class DataOnly extends Filters {                   // the table under "Snapshots"
         @Override protected Object snapshot() { return Map.copyOf(data); }

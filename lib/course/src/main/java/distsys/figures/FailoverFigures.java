@@ -22,7 +22,6 @@ import distsys.see.LogBlocks;
 import distsys.see.SpaceTime;
 import distsys.see.StateTimeline;
 import distsys.see.Timeline;
-import distsys.trace.Canon;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.MessageText;
@@ -212,7 +211,7 @@ public final class FailoverFigures {
      * The logs around the time in the controller's field timeout, given the writes that are lost.
      */
     public static StateTimeline drawFailover(Run<?> run, List<String> lost) {
-        int timeout = Integer.parseInt(Canon.fields(run.node(0)).get("timeout"));
+        int timeout = NodeFields.number(run.node(0), "timeout");
         // A tear would cut off n3 too.
         var withoutTear = run.spaceTime().without(e -> e.kind() == Kind.CUT).trace();
         String title = lost.isEmpty() ? "No acknowledged write is lost"

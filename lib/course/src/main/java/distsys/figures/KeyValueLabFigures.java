@@ -258,6 +258,10 @@ public final class KeyValueLabFigures {
             if (!result.passes()) return result;
             if (answered(run) < 40) return run.history();
         }
+        return allPass(seeds);
+    }
+
+    private static String allPass(int seeds) {
         return "All %,d histories are linearizable, and each of the %,d calls was answered"
                 .formatted(seeds, 40 * seeds);
     }
@@ -347,7 +351,7 @@ public final class KeyValueLabFigures {
         long answered = answered(run);
         Object random = stress(instancesOf(store), asker, seeds);
         boolean isLinearizable = answered > 0 && verdict(run).equals("linearizable");
-        boolean isRobust = random instanceof String;
+        boolean isRobust = random.equals(allPass(seeds)); // an error is a sentence too
         boolean survives = answered == 4 && isLinearizable && isRobust;
         String outcome = survives ? "survives a crashed leader and a partition"
                 : "does not pass its tests yet";

@@ -91,13 +91,15 @@ public final class MemcacheFigures {
         return site.run(ms(200));
     }
 
-    /** What this cache holds for key 1, or null. */
+    /** What this cache holds for key 1; null if it holds nothing, or is down. */
     public static Long cached(Node<?> cache) {
         return switch (cache) {
             case PlainCache plain -> plain.value(1);
             case LeaseCache leasing -> leasing.value(1);
             case Inspectable other -> other.value(1);
-            default -> null;
+            case null -> null;
+            default -> throw new IllegalArgumentException(
+                    "This needs a cache that implements Inspectable");
         };
     }
 

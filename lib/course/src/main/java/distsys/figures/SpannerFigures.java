@@ -235,13 +235,16 @@ public final class SpannerFigures {
                 .check("the report includes the card", SpannerFigures::hasCard);
     }
 
-    /** How many pairs of clocks give the wrong order, for waits of 0, 1, 2, … ms. */
-    public static Chart waitChart(double[] wrong) {
+    /** How many pairs of these clock errors give the wrong order, for waits of 0, 1, 2, … ms. */
+    public static Chart waitChart(List<Integer> errors, double[] wrong) {
+        int pairs = errors.size() * errors.size();
+        int worst = errors.stream().mapToInt(Math::abs).max().orElse(0);
+        String bound = (worst == 4 ? "ε = " : "") + worst + " ms";
         double[] waits = IntStream.range(0, wrong.length).asDoubleStream().toArray();
         var chart = chart("Which waits keep the timestamps in order?")
-                .subtitle("81 combinations of two clocks, each wrong by at most ε = 4 ms")
+                .subtitle(pairs + " combinations of two clocks, each wrong by at most " + bound)
                 .x("wait (ms)").y("combinations in the wrong order").yFrom(0)
-                .line("out of 81", waits, wrong).points("out of 81", waits, wrong);
+                .line("out of " + pairs, waits, wrong).points("out of " + pairs, waits, wrong);
         for (int wait = 0; wait < wrong.length; wait++) {
             if (wrong[wait] == 0) return chart.label(wait, 0, "none from " + wait + " ms on");
         }

@@ -8,7 +8,6 @@ import static distsys.figures.SpannerFigures.inMs;
 import distsys.Run;
 import distsys.see.Chart;
 import distsys.see.StateTimeline;
-import distsys.trace.Canon;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import java.util.Arrays;
@@ -38,12 +37,13 @@ public final class TrueTimeFigures {
 
         /** The steps of this leader. It reads the fields epsilon and error. */
         public static Moments of(Run<?> run, int node) {
-            var fields = Canon.fields(run.node(node));
-            long epsilon = Long.parseLong(fields.get("epsilon"));
-            long error = Long.parseLong(fields.get("error"));
+            long epsilon = NodeFields.number(run.node(node), "epsilon");
+            long error = NodeFields.number(run.node(node), "error");
             long stamp = run.trace().ofKind(Kind.SEND, "Append").stream()
                     .filter(e -> e.node().index() == node)
-                    .mapToLong(e -> e.message().number("stamp")).min().orElseThrow();
+                    .mapToLong(e -> e.message().number("stamp")).min()
+                    .orElseThrow(() -> new IllegalArgumentException(
+                            "This needs a leader that has sent an Append"));
             long chosen = when(run, node, Kind.DELIVER, "Commit");
             long replied = when(run, node, Kind.SEND, "Committed");
             long passed = stamp - error + epsilon + 1;

@@ -13,9 +13,7 @@ import distsys.see.Matrix;
 import distsys.see.StateTimeline;
 import distsys.trace.Event;
 import distsys.trace.Kind;
-import distsys.trace.Span;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -34,11 +32,9 @@ public final class TwoStoresFigures {
         if (run.node(0) == null || run.node(1) == null) {
             return "A store is down at the end of this run";
         }
-        var last = new HashMap<Integer, String>();
-        for (Span span : run.spans("price")) last.put(span.node().index(), span.get("price"));
-        String database = last.get(0);
-        String index = last.get(1);
-        if (database.equals(index)) return "Both stores end at " + index;
+        int database = NodeFields.number(run.node(0), "price");
+        int index = NodeFields.number(run.node(1), "price");
+        if (database == index) return "Both stores end at " + index;
         return "The database ends at " + database + ", but the index at " + index;
     }
 
