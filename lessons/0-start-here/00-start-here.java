@@ -331,7 +331,7 @@ grade("00-lossless", Careful.class)
 // ## 7 · When no answer comes
 //
 // In section 3, a lost message left a client waiting forever. The way out is a **timeout**: set a timer when you send the request, and stop
-// waiting when it goes off.
+// waiting when it goes off. If the answer comes first, cancel the timer. That is what the library's `Caller` does.
 
 // %% [markdown]
 // Our next server is an office that answers calls. Let's unplug its network cable **from 55 ms to 65 ms**. A fault like this, which
@@ -345,8 +345,8 @@ grade("00-lossless", Careful.class)
 predict("Which caller times out?", "", "nobody", "Ann", "Bob", "Cem")
 
 // %%
-var cut = cluster(4, Caller::new).names("office", "Ann", "Bob", "Cem")
-        .latency(constant(ms(10)))
+var cut = cluster(4, Caller::new)                  // the first one only answers
+        .names("office", "Ann", "Bob", "Cem").latency(constant(ms(10)))
         .partition(ms(55), ms(65), 0).run();       // from, until, who is cut off
 cut.spaceTime().icon("Ann Bob Cem", "person").title("Three calls and a partition")
 

@@ -750,7 +750,7 @@ var process = workload("echo", EchoServer::new).nodes(1).rate(100).requests(20)
 // %% [markdown]
 // ### A test without writes
 //
-// `.mix(…)` sets the share of reads, and we turn it up to 100%. What can go wrong if no client ever writes?
+// `.mix(…)` sets the share of reads, from 0 to 1, and we turn it all the way up. What can go wrong if no client ever writes?
 
 // %%
 var onlyReads = hasty.rate(200).mix(1).run();   // the share of requests that are reads

@@ -567,7 +567,7 @@ for (double apart : List.of(0.1, 1.0, 35.0)) assert Math.abs(writesPerSecond(apa
 //
 // Percentiles are only as good as the requests that you measure. Our next server freezes for one second in every ten. A test program sends
 // a request, waits for the response, pauses for 10 ms and sends the next. Real users do not wait for each other: they send one every 20 ms.
-// Both are a `Tester`, which times its requests to a server that only echoes them.
+// Both kinds of client extend `Tester`, which times its requests. The server just echoes them.
 
 // %%
 class Echo extends Node<Object> {

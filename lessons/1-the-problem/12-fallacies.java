@@ -444,6 +444,9 @@ class Visitor extends Node<Object> {
     }
 }
 
+// %% [markdown]
+// `failures` runs such a client with a registry and the two servers, and counts its failed calls over time.
+
 // %%
 double[] failures(Duration ttl, boolean asksAfterFailure) {    // so far, at each moment
     There before = new There(NodeId.of(1), 1), after = new There(NodeId.of(2), 1);

@@ -31,6 +31,7 @@ lesson("18-consistent-hashing", "0.1")
 //
 // Our site has ten caches, which hold 2,500 popular items. One request in twenty is for a rare item and always misses. The database does
 // 50 reads a second, so at 250 requests a second it is idle for three quarters of the time. After 10 s we add an eleventh cache.
+// The variable `site` holds a model of all this, which we can try with any *scheme* for choosing owners.
 
 // %%
 long hash(String name) { return Keyed.mix(name.hashCode()) >>> 1; }    // 0 to 2^63 - 1
@@ -199,7 +200,7 @@ reveal(fair, new Shares((view, points) -> new HashRing(view, points).points).how
 // times the fair one. Worse, when a server leaves, a single neighbour inherits all its keys.
 //
 // So each server gets many points, or *places*, called **virtual nodes**, by hashing `A#1`, `A#2` and so on. Its share is now a sum of many
-// small arcs, and the long ones make up for the short ones.
+// small arcs, and the long ones make up for the short ones. The library's `Shares` adds up these arcs on rings of ten servers.
 
 // %%
 var shares = new Shares((view, points) -> new HashRing(view, points).points);

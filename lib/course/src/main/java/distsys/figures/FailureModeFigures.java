@@ -27,7 +27,6 @@ import distsys.see.SpaceTime;
 import distsys.see.StateTimeline;
 import distsys.trace.Event;
 import distsys.trace.Kind;
-import distsys.trace.Trace;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
@@ -212,13 +211,17 @@ public final class FailureModeFigures {
     }
 
     private static String writersFate(Run<?> run) {
-        int writer = run.nodes().size() - 2;
-        if (run.node(writer) == null) return "The writer has crashed";
-        Trace trace = run.trace();
-        var fields = trace.state(trace.nodes().get(writer), trace.events().getLast().seq());
-        long acks = trace.ofKind(Kind.DELIVER, "Ack").stream().map(Event::from).distinct().count();
-        return "The writer gets %d acks, needs %s, and %s".formatted(acks, fields.get("needed"),
-                "true".equals(fields.get("done")) ? "finishes" : "waits forever");
+        Node<?> writer = run.node(run.nodes().size() - 2);
+        if (writer == null) return "The writer has crashed";
+        long acks = run.trace().ofKind(Kind.DELIVER, "Ack").stream().map(Event::from)
+                .distinct().count();
+        return "The writer gets %d acks, needs %s, and %s".formatted(acks, field(writer, "needed"),
+                field(writer, "done").equals("true") ? "finishes" : "waits forever");
+    }
+
+    private static String field(Node<?> node, String name) {
+        return NodeFields.text(node, name).orElseThrow(() -> new IllegalArgumentException(
+                "This picture needs the field " + name + " in " + node.getClass().getSimpleName()));
     }
 
     /** A run in which the write reaches r0 this much later, and r0 is nearest to the reader. */
@@ -232,6 +235,8 @@ public final class FailureModeFigures {
 
     /** A store's read, with the response that counts. It reads the reader's field result. */
     public static SpaceTime showRead(Run<?> run) {
+        Node<?> reader = run.nodes().getLast();
+        if (reader != null) field(reader, "result"); // without it, every read would look unfinished
         var used = new TreeMap<NodeId, Long>(); // the version that each replica reports
         for (Event response : run.trace().ofKind(Kind.DELIVER, "Value")) {
             used.put(response.from(), response.message().number("version"));

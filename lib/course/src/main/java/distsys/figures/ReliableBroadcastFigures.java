@@ -156,10 +156,14 @@ public final class ReliableBroadcastFigures {
         return chart;
     }
 
-    /** The option of the prediction that these nodes bear out, after a ten-second partition. */
+    /** The prediction's option for a ten-second partition or, if none fits, the measurement. */
     public static String howSoon(Supplier<? extends Node<?>> node) {
         double needed = timeToHeal(threeValues(node, seconds(10)), seconds(15));
-        return needed <= 2 ? "within 2 s" : "about 10 s, as long as the partition lasted";
+        if (Double.isInfinite(needed)) return "values are still missing after 15 s";
+        if (needed == 0) return "immediately";
+        if (needed <= 2) return "within 2 s";
+        if (Math.abs(needed - 10) <= 2) return "about 10 s, as long as the partition lasted";
+        return "after %.1f s".formatted(needed);
     }
 
     /** The seconds at which a node sends to its dead neighbour, if its wait doubles up to a cap. */

@@ -148,13 +148,14 @@ public final class SingleNodeBroadcastFigures {
     /** The measured and the predicted losses, for each delay of the sync in milliseconds. */
     public static Chart lossChart(IntFunction<Count> losses, int... delays) {
         double[] xs = Arrays.stream(delays).sorted().distinct().asDoubleStream().toArray();
-        double[] measured = Arrays.stream(xs).map(delay -> 100 * losses.apply((int) delay).share())
-                .toArray();
+        var counts = Arrays.stream(xs).mapToObj(delay -> losses.apply((int) delay)).toList();
+        double[] measured = counts.stream().mapToDouble(count -> 100 * count.share()).toArray();
+        long runs = counts.isEmpty() ? 0 : counts.getFirst().trials();
         double[] fromZero = DoubleStream.concat(DoubleStream.of(0), Arrays.stream(xs)).toArray();
         double[] predicted = Arrays.stream(fromZero).map(delay -> Math.min(delay, 100) / 2)
                 .toArray();
         return chart("How often does a late sync lose an acknowledged value?")
-                .subtitle("a value every 100 ms, one crash; 500 runs per point")
+                .subtitle("a value every 100 ms, one crash; %,d runs per point".formatted(runs))
                 .x("delay from response to sync (ms)").y("runs that lose a value (%)")
                 .yFrom(0).xFrom(0).points("measured", xs, measured)
                 .paper("predicted", fromZero, predicted).label(20, 10, "1 run in 10");

@@ -131,8 +131,8 @@ public final class UniqueIdFigures {
 
     /** The probability of a collision for 32 bits, for 122 and for the chosen number. */
     public static Chart collisionChart(int chosen, int medianDraws) {
-        double half = 1.18 * Math.pow(2, chosen / 2.0);
-        double firstDigit = Math.pow(10, Math.floor(Math.log10(half)));
+        double half = 1.18 * StrictMath.pow(2, chosen / 2.0);
+        double firstDigit = StrictMath.pow(10, Math.floor(StrictMath.log10(half)));
         var chart = chart("With %d bits, a collision is likely after about %,.0f ids"
                         .formatted(chosen, Math.rint(half / firstDigit) * firstDigit))
                 .subtitle("the curves are calculated; the coloured dot is the median of our trials")
@@ -140,7 +140,7 @@ public final class UniqueIdFigures {
                 .x("ids given out").y("probability of a collision (%)").logX().xFrom(1e3).xTo(1e20)
                 .label(half, 50, "more likely than not");
         for (int bits : new TreeSet<>(List.of(32, chosen, 122))) {
-            double most = 4 * Math.pow(2, bits / 2.0);
+            double most = 4 * StrictMath.pow(2, bits / 2.0);
             double[] ids = DoubleStream.iterate(1e3, n -> n <= most, n -> n * 1.2).toArray();
             chart.paper(bits + " bits", ids,
                     Arrays.stream(ids).map(n -> 100 * Birthday.probability(n, bits)).toArray());
