@@ -699,12 +699,14 @@ payments.touch().title("Can you make the client pay twice?")
 // average.
 
 // %%
+int sampleSize = 2_000;
 double attempts(double p) {                 // the mean per call
-    var run = echoCalls(2_000, ms(30)).loss(p).seed(1).withoutFields().run();
-    return run.sent("Echo") / 2_000.0;
+    var run = echoCalls(sampleSize, ms(30)).loss(p).seed(1).withoutFields().run();
+    return run.sent("Echo") / (double) sampleSize;
 }
 attemptsChart(p -> attempts(p),
         0, 0.1, 0.2, 0.3, 0.4)              // the share of messages that are lost
+        .subtitle("%,d calls per point".formatted(sampleSize))
 
 // %% [markdown]
 // ### Watch a short test

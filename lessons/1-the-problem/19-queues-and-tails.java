@@ -200,12 +200,14 @@ reveal(question, howSlow(meanResponse(0.99, 20_000_000)))
 // nearly three.
 
 // %%
+int perPoint = 75_000;                         // requests, of two events each
 double measuredAt(double percent) {
     return cluster(1, () -> new Router(percent / 100)).withoutFields()
-            .events(150_000).run().node(0).meanMs();
+            .events(2 * perPoint).run().node(0).meanMs();
 }
 double[] loads = {20, 50, 70, 80, 90};         // in percent
 loadChart(loads, percent -> measuredAt(percent))
+        .subtitle("one router, S = 1 ms; %,d requests per point".formatted(perPoint))
 
 // %% [markdown]
 // By the formula, going from 80% to 90% load adds 5 ms, more than going all the way from 0 to 80%. This is why operators leave headroom.
@@ -393,8 +395,9 @@ var hedge = "Without hedging, p99.9 is about 380 ms. "
 predict(hedge, "", "about 300 ms", "about 190 ms", "about 60 ms", "about 14 ms")
 
 // %%
+int duration = 150;                            // in seconds
 Measured measure(Supplier<FrontEnd> front) {
-    var nodes = serve(front, Replica::new, seconds(150)).nodes();
+    var nodes = serve(front, Replica::new, seconds(duration)).nodes();
     return Measured.of(nodes, Replica.requests(nodes));
 }
 var single = measure(() -> singleRequests());
@@ -402,6 +405,7 @@ var hedging = measure(() -> new Hedging(ms(10)));
 var both = measure(SendBoth::new);
 tailChart("Hedging adds %.1f%% more requests; sending both adds %.0f%%"
                 .formatted(hedging.extraPercent(), both.extraPercent()))
+        .subtitle(duration + " s of requests; reads only")
         .tail("one request", single.reads()).tail("hedged", hedging.reads())
         .tail("both immediately", both.reads())
 

@@ -50,7 +50,6 @@ public final class QueueFigures {
         double[] percents = IntStream.rangeClosed(0, 95).asDoubleStream().toArray();
         double[] formula = Arrays.stream(percents).map(p -> 1 / (1 - p / 100)).toArray();
         return chart("Mean response time against load")
-                .subtitle("one router, S = 1 ms; 75,000 requests per point")
                 .x("load (%)").y("mean response time (ms)").yFrom(0)
                 .points("measured", loads, Arrays.stream(loads).map(measuredAt).toArray())
                 .paper("S / (1 − load)", percents, formula);
@@ -133,8 +132,7 @@ public final class QueueFigures {
 
     /** An empty chart for the tails of response times. */
     public static Chart tailChart(String title) {
-        return Chart.tail(title).subtitle("150 s of requests; reads only").y("response time (ms)")
-                .logY();
+        return Chart.tail(title).y("response time (ms)").logY();
     }
 
     /** The option of the prediction that is closest to the p99.9 of these reads. */

@@ -221,7 +221,7 @@ public final class WorkbenchFigures {
         double[] shares = Arrays.stream(losses).sorted().toArray();
         double[] percent = Arrays.stream(shares).map(p -> 100 * p).toArray();
         double[] calculated = Arrays.stream(shares).map(p -> 1 / ((1 - p) * (1 - p))).toArray();
-        return chart("Attempts per call, measured and calculated").subtitle("2,000 calls per point")
+        return chart("Attempts per call, measured and calculated")
                 .x("messages lost (%)").y("mean attempts per call").yFrom(1).xFrom(0)
                 .points("measured", percent, Arrays.stream(shares).map(attempts).toArray())
                 .paper("1/(1 − p)²", percent, calculated);
