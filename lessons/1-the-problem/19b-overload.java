@@ -75,7 +75,7 @@ class Users extends LoadGenerator {
     }
     @Override protected void receive(NodeId from, Object msg) {
         super.receive(from, msg);
-        if (msg instanceof Reply(Query query)) countReply(query.deadline());
+        if (msg instanceof Reply(Query query)) countReply(query, query.deadline());
     }
 }
 
@@ -532,7 +532,8 @@ oneDoomedRequest()
 
 // %%
 var thereAndBack = loop(Web::new, () -> new Bounded(330),
-        100, 140, 160, 220, 295, 360);
+        List.of(100, 140, 160, 220, 295, 360),     // the demands
+        new Database().capacity, new Web(1).attempts);
 thereAndBack
 
 // %% [markdown]

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -52,6 +53,8 @@ public final class OverloadFigures {
         private transient int[] demands = {};
         /** In milliseconds, and only of requests that come at random. */
         private final transient List<Double> latencies = new ArrayList<>();
+        /** When each of their unanswered queries was sent. */
+        private final transient Map<Object, Duration> sentAt = new HashMap<>();
 
         /** @param demand in requests per second */
         protected LoadGenerator(int demand) {
@@ -65,13 +68,15 @@ public final class OverloadFigures {
         protected void sendToDatabase(Object query) {
             send(peers().getFirst(), query);
             sent++;
+            if (atRandom) sentAt.put(query, now());
         }
 
-        /** Counts the reply to a query whose deadline was one second after it was sent. */
-        protected void countReply(Duration deadline) {
+        /** Counts the reply to this query, which has this deadline. */
+        protected void countReply(Object query, Duration deadline) {
             replies++;
             if (now().compareTo(deadline) < 0) inTime++;
-            if (atRandom) latencies.add(now().plusSeconds(1).minus(deadline).toNanos() / 1e6);
+            Duration asked = sentAt.remove(query);
+            if (asked != null) latencies.add(now().minus(asked).toNanos() / 1e6);
         }
 
         /** How many requests the users have made. */
@@ -267,15 +272,15 @@ public final class OverloadFigures {
      * Two steps on either side of a collapse are joined by a cliff at the capacity: a slope would
      * suggest goodputs that cannot last.
      */
-    private static Chart rising(Chart chart, double[] demands, double[] goodput) {
+    private static Chart rising(Chart chart, double[] demands, double[] goodput, int capacity) {
         var xs = DoubleStream.builder();
         var ys = DoubleStream.builder();
         for (int i = 0; i < demands.length; i++) {
-            boolean passesCapacity = i > 0 && demands[i - 1] <= 300 && demands[i] > 300;
+            boolean passesCapacity = i > 0 && demands[i - 1] <= capacity && demands[i] > capacity;
             if (passesCapacity && goodput[i - 1] > 0 && goodput[i] == 0) {
-                xs.add(300).add(300);
-                ys.add(300).add(0);
-                chart.label(300, 150, "↓ collapses");
+                xs.add(capacity).add(capacity);
+                ys.add(capacity).add(0);
+                chart.label(capacity, capacity / 2.0, "↓ collapses");
             }
             xs.add(demands[i]);
             ys.add(goodput[i]);
@@ -283,10 +288,10 @@ public final class OverloadFigures {
         return chart.line("demand rising →", xs.build().toArray(), ys.build().toArray());
     }
 
-    /** The chart of {@link #upAndDown}. */
+    /** The chart of {@link #upAndDown}, beside the limits that capacity and attempts predict. */
     public static Chart loop(IntFunction<LoadGenerator> web, Supplier<? extends Node<?>> database,
-            int... demands) {
-        int[] sorted = IntStream.of(demands).sorted().distinct().toArray();
+            List<Integer> demands, int capacity, int attempts) {
+        int[] sorted = demands.stream().mapToInt(Integer::intValue).sorted().distinct().toArray();
         double[] xs = IntStream.of(sorted).asDoubleStream().toArray();
         double[] goodput = upAndDown(web, database, sorted);
         double[] down = IntStream.range(0, xs.length)
@@ -300,8 +305,9 @@ public final class OverloadFigures {
                 chart.label((xs[i - 1] + xs[i]) / 2, down[i - 1] / 2, "↑ recovers");
             }
         }
-        return rising(chart, xs, goodput).line("← demand falling", xs, down)
-                .paperAt("hidden capacity", 150).paperAt("advertised capacity", 300);
+        return rising(chart, xs, goodput, capacity).line("← demand falling", xs, down)
+                .paperAt("hidden capacity", (double) capacity / attempts)
+                .paperAt("advertised capacity", capacity);
     }
 
     /** The writes that each number of clients attempts, with a line for each kind of backoff. */
