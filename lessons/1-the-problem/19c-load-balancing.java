@@ -102,7 +102,7 @@ knob("choices (k)", 1, 10, k -> rankChart(k, rule(k))).at(2)
 // With two choices, the shares fall gently from 20% to nothing: the server that looks worst loses every comparison.
 //
 // Now the nodes. A `Server` responds to requests and reports its queue. We can schedule two kinds of outage, for later: server 0 breaks,
-// or a database that all servers share goes down.
+// or a database that all servers share goes down. (`TimeSpan` only lets a chart read an outage's times.)
 
 // %%
 record Outage(double from, double to) implements TimeSpan {    // in seconds

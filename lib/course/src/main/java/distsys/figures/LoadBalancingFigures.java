@@ -198,21 +198,18 @@ public final class LoadBalancingFigures {
                         + "when the balancer has had time to react");
         var outages = new TreeMap<>(
                 Map.of("one server is broken", bug, "the shared database is down", database));
-        outages.values().removeIf(outage -> outage.from() >= endOf(outage));
+        double end = runs.values().stream().mapToDouble(run -> run.trace().end() / 1e9)
+                .max().orElse(0);
+        outages.values().removeIf(outage -> outage.from() >= Math.min(end, outage.to()));
         var plainFirst = Comparator.comparing((String name) -> !name.startsWith("no "));
         for (String name : runs.keySet().stream().sorted().sorted(plainFirst).toList()) {
             chart.bars(name, outages.keySet(), title -> title, title -> {
                 TimeSpan outage = outages.get(title);
-                double middle = (outage.from() + endOf(outage)) / 2;
+                double middle = (outage.from() + Math.min(end, outage.to())) / 2;
                 return Math.round(failed.percent(runs.get(name), middle, outage.to()));
             });
         }
         return chart;
-    }
-
-    /** A bad day is a run of 11 s. */
-    private static double endOf(TimeSpan outage) {
-        return Math.min(11, outage.to());
     }
 
     /** What a balancer thinks of one server. */
