@@ -29,11 +29,11 @@ lesson("25-kafka", "0.1")
 // lot of work to get it going again.
 //
 // Here is such a queue, with room for 1,000 jobs. A job arrives every millisecond, and the ten workers can normally handle more than that.
-// From second 5 to second 10 the database is slow. To take a job out, a worker briefly needs free space in the queue: the job is recorded
-// as *in progress* before it is deleted.
+// From second 5 to second 10 the database is slow, and a job takes 50 ms instead of 5. To take a job out, a worker briefly needs free
+// space in the queue: the job is recorded as *in progress* before it is deleted.
 
 // %%
-var stuck = cluster(1, JobQueue::new).withoutFields()
+var stuck = cluster(1, () -> new JobQueue(1_000)).withoutFields()
         .probe("done", ms(100), nodes -> nodes.getFirst().done()).run(seconds(15));
 var jobs = stuck.series("done");
 chart("Jobs completed since the start").x("time (s)").y("jobs")
@@ -275,8 +275,10 @@ groupView(takeover).title("A consumer group, and a crash of c1")
 // Here is partition 0 alone, with a row for each consumer.
 
 // %%
-Shown progress(Run<?> run) { return whoProcessed(run, ((LogBroker) run.node(1)).log); }
-progress(takeover)
+Shown partitionZero(Run<?> run) {
+    return whoProcessed(run, ((LogBroker) run.node(1)).log);
+}
+partitionZero(takeover)
 
 // %% [markdown]
 // **b3 is processed twice.** Move the slider back to the crash: c1 had processed b3, but the committed offset was still 2, so c2 began
@@ -295,7 +297,7 @@ class CommitFirst extends Member {
 }
 var early = topic(2, 8, () -> new CommitFirst(2, 30))
         .run(ms(600)).crashing("c1", ms(130), null);
-progress(early)
+partitionZero(early)
 
 // %% [markdown]
 // Now **b4 is never processed**. c1 had committed offset 4 before it crashed, so c2 found nothing left to do. The order decides the

@@ -25,7 +25,7 @@ public final class KafkaFigures {
 
     private KafkaFigures() {}
 
-    /** A queue with room for 1,000 jobs, its arriving jobs and its ten workers. */
+    /** A queue with limited room, its arriving jobs and its ten workers. */
     public static final class JobQueue extends Node<Object> {
 
         /** The second at which the database becomes slow. */
@@ -39,11 +39,17 @@ public final class KafkaFigures {
 
         record Finished(int worker) {}
 
+        private final int room;
         /** Jobs that have found no room yet, and keep trying. */
         private int outside;
         private int waiting;
         private int working;
         private int done;
+
+        /** @param room for so many jobs, waiting or in progress */
+        public JobQueue(int room) {
+            this.room = room;
+        }
 
         /** The jobs that are in progress. */
         public int working() {
@@ -56,7 +62,7 @@ public final class KafkaFigures {
         }
 
         private boolean isFull() {
-            return waiting + working >= 1_000;
+            return waiting + working >= room;
         }
 
         @Override protected void start() {
