@@ -303,7 +303,7 @@ public final class EpidemicFigures {
                 .paperPoints("paper, k = 1 to 5", new double[] {1.7, 3.3, 4.5, 5.6, 6.7},
                         new double[] {18, 3.7, 1.1, 0.36, 0.12})
                 .paper("s = e^−m", new double[] {1, 7},
-                        new double[] {100 * Math.exp(-1), 100 * Math.exp(-7)});
+                        new double[] {100 * StrictMath.exp(-1), 100 * StrictMath.exp(-7)});
     }
 
     /** A rumour without and with anti-entropy. It reads the field heard. */
