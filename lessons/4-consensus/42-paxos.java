@@ -389,6 +389,7 @@ grade("42-paxos", MyPaxos.class)
 // | 5 | acceptor | when you accept a ballot, promise it too |
 //
 // Let's take rule 3 out of `Acceptor`, and delay P's `Accept` until Q has finished. All three acceptors do the same, so we draw only B.
+// To judge the run, `chosenValues` collects the values that a majority has accepted in one ballot.
 
 // %%
 Set<String> chosenValues(List<? extends Node<?>> nodes) {

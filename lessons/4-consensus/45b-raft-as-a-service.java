@@ -494,6 +494,51 @@ predict(oneAtATime, "", "no: the old and the new majorities always overlap",
 // may also be sent a write. `Staged` is the library's Raft on this stage.
 
 // %%
+class Staged extends Raft {
+    Staged() { super(Options.PAPER.withSingleServerChanges(true)); }
+
+    @Override protected void start() {       // as if n0 had won, and committed entry 1
+        super.start();
+        NodeId n0 = group().getFirst();
+        var write = new Put("x", 0);
+        if (!id().equals(n0)) {
+            var entries = List.of(new Entry(1, write));
+            super.receive(n0, new AppendEntries(1, 0, 0, entries, 1));
+            return;
+        }
+        super.receive(n0, new Election());
+        for (NodeId voter : group()) {
+            super.receive(voter, new RequestVoteReply(1, true));
+        }
+        super.receive(members().getLast(), write);
+        for (NodeId follower : group()) {
+            super.receive(follower, new AppendEntriesReply(1, true, 1, null));
+        }
+    }
+    @Override protected void receive(NodeId from, Msg msg) {
+        boolean leads = role() == Role.LEADER;
+        boolean isAllowed = switch (msg) {
+            case Heartbeat _ -> false;
+            case Election _ -> id().index() <= 1;
+            case Put _ -> leads && log().lastTerm() != term();
+            case ChangeServers change ->     // n0 may remove only n3, and n1 only n2
+                leads && !change.servers().contains(NodeId.of(3 - id().index()));
+            default -> true;
+        };
+        if (isAllowed) super.receive(from, msg);
+    }
+}
+
+// %%
+Raft.ChangeServers remove(int gone) {
+    var rest = first(4).stream().filter(node -> node.index() != gone).toList();
+    return new Raft.ChangeServers(rest);
+}
+boolean rivals(Raft n0, Raft n1) {           // each has its change; n1's is committed
+    return n0.configuration().servers().equals(remove(3).servers())
+            && n1.configuration().servers().equals(remove(2).servers())
+            && n1.commitIndex() == n1.log().lastIndex();
+}
 Exploration<Staged> changes(Supplier<Staged> server) {
     return explore(4, server).settling().cuts(3).timeouts(2)
             .commands(3, remove(3), remove(2), new Raft.Put("x", 1))
@@ -625,4 +670,5 @@ summary(fixed)
 //   membership changes, posted [in 2015](https://groups.google.com/d/msg/raft-dev/t4xj6dJTP6E/d2D9LrWRza8J).
 // - In [lab 60](../5-consistency/60-lab-kv.ipynb) you build a key-value store with sessions and snapshots yourself.
 // - Open-ended exercise: Ongaro's correction describes two more cases, one in which two servers are added and one in which a server is
-//   added and another removed. Let the model checker find them. How many servers and steps does each need?
+//   added and another removed. Adapt `Staged` and `changes`, and let the model checker find them. How many servers and steps does each
+//   need?

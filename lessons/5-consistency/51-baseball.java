@@ -402,9 +402,13 @@ ruleSwitch(1, () -> overtaken())
 class Regular extends TimedClient {
     final Session session = new Memory();      // the library's answer to the exercise
     final Guarantee guarantee;
+    final boolean sticky;                      // always asks A
 
-    Regular(Guarantee g, boolean sticky) { super(sticky); guarantee = g; }
+    Regular(Guarantee g, boolean sticky) { guarantee = g; this.sticky = sticky; }
 
+    @Override protected NodeId server() {      // A is node 1, and B is node 2
+        return members().get(random().nextInt(2) == 0 || sticky ? 1 : 2);
+    }
     @Override protected Object read(int readId) {
         Need need = session.need(guarantee, now(), ms(300));
         return new Server.Read(id(), readId, List.of("visitors", "home"), need);

@@ -35,8 +35,13 @@ public final class AtomicBroadcastFigures {
     public static List<Double> balances(Run<?> run) {
         var trace = run.trace();
         long end = trace.events().getLast().seq();
-        return trace.nodes().stream().map(node -> trace.state(node, end).get("crowns"))
+        var balances = trace.nodes().stream().map(node -> trace.state(node, end).get("crowns"))
                 .filter(Objects::nonNull).map(Double::valueOf).toList();
+        if (balances.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "no node in this run has a field \"crowns\" with its balance");
+        }
+        return balances;
     }
 
     /** The changes on their way, under a title that gives both balances. */

@@ -134,16 +134,16 @@ public final class BaseballFigures {
     /** Reads five times a second, writes once a second, and times its reads. */
     public abstract static class TimedClient extends Node<Object> {
 
-        private final boolean sticky;
         /** By the read's id, in milliseconds. */
         private final List<Long> sentAt = new ArrayList<>();
         private final Map<Integer, Long> took = new TreeMap<>();
         private int runs;
 
-        /** A sticky client always asks A; another asks A or B at random. */
-        protected TimedClient(boolean sticky) {
-            this.sticky = sticky;
-        }
+        /** Begins without records. */
+        protected TimedClient() {}
+
+        /** The server to ask in the next read. */
+        protected abstract NodeId server();
 
         /** The message that asks for the score. */
         protected abstract Object read(int readId);
@@ -166,8 +166,7 @@ public final class BaseballFigures {
 
         @Override protected void receive(NodeId from, Object msg) {
             if (msg.equals("read")) {
-                NodeId server = members().get(random().nextInt(2) == 0 || sticky ? 1 : 2);
-                send(server, read(sentAt.size()));
+                send(server(), read(sentAt.size()));
                 sentAt.add(now().toMillis());
                 after(ms(200), "read");
             } else if (msg.equals("write")) {

@@ -151,8 +151,10 @@ public final class CommitFigures {
 
     private static String lastPhase(Run<?> run, int bank) {
         String phase = run.spans("phase").stream().filter(span -> span.node().index() == bank)
-                .map(span -> span.values().get("phase")).filter(Objects::nonNull)
-                .toList().getLast().toLowerCase(Locale.ROOT);
+                .reduce((_, later) -> later)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "this picture needs a field \"phase\" in node " + bank + ", a bank"))
+                .get("phase").toLowerCase(Locale.ROOT);
         boolean isDecided = phase.equals("committed") || phase.equals("aborted");
         return (isDecided ? "has " : "is still ") + phase;
     }

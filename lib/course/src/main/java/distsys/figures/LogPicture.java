@@ -109,6 +109,10 @@ public record LogPicture(String title, Panel... panels) implements Shown {
                 + Stream.of(panels).map(Panel::text).collect(Collectors.joining("\n\n"));
     }
 
+    @Override public String toString() {
+        return text();
+    }
+
     @Override public String html() {
         String drawn = Stream.of(panels).map(Panel::html).collect(Collectors.joining());
         return new HtmlCard("ds-strips").title(title)

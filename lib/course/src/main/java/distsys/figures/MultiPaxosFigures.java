@@ -222,6 +222,10 @@ public final class MultiPaxosFigures {
             return grid().text();
         }
 
+        @Override public String toString() {
+            return text();
+        }
+
         @Override public String html() {
             return grid().html();
         }
@@ -267,8 +271,13 @@ public final class MultiPaxosFigures {
     private record Overlap(Duration from, Duration length) {}
 
     private static List<Span> masters(Run<?> run) {
-        return run.spans("status").stream()
-                .filter(span -> "MASTER".equals(span.values().get("status"))).toList();
+        var spans = run.spans("status");
+        var masters = spans.stream().filter(span -> span.get("status").equals("MASTER")).toList();
+        if (masters.isEmpty() && !spans.stream().allMatch(s -> s.get("status").equals("REPLICA"))) {
+            throw new IllegalArgumentException(
+                    "this picture needs the field \"status\" to be REPLICA or MASTER");
+        }
+        return masters;
     }
 
     private static List<Overlap> overlaps(List<Span> masters) {

@@ -213,6 +213,10 @@ public final class PaxosFigures {
             return grid().text();
         }
 
+        @Override public String toString() {
+            return text();
+        }
+
         @Override public String html() {
             return grid().html();
         }

@@ -11,7 +11,6 @@ import distsys.Exploration;
 import distsys.Run;
 import distsys.algo.commit.TwoPhase;
 import distsys.algo.paxos.Paxos;
-import distsys.algo.raft.Entry;
 import distsys.algo.raft.Options;
 import distsys.algo.raft.Raft;
 import distsys.algo.raft.RaftClient;
@@ -235,61 +234,8 @@ public final class RaftServiceFigures {
                 .row("two-phase commit", measured(twoPhase(), twoPhase().crash(0, ms(25))));
     }
 
-    /**
-     * One of four Raft servers with single-server changes. At first, n0 leads term 1 and entry 1 is
-     * committed. Only n0 and n1 stand for election; n0 may remove only n3, and n1 only n2.
-     */
-    public static class Staged extends Raft {
-
-        /** The paper's settings, with single-server changes. */
-        public Staged() {
-            super(Options.PAPER.withSingleServerChanges(true));
-        }
-
-        @Override protected void start() {
-            super.start();
-            NodeId n0 = group().getFirst();
-            var write = new Put("x", 0);
-            if (!id().equals(n0)) {
-                super.receive(n0, new AppendEntries(1, 0, 0, List.of(new Entry(1, write)), 1));
-                return;
-            }
-            super.receive(n0, new Election());
-            for (NodeId voter : group()) super.receive(voter, new RequestVoteReply(1, true));
-            super.receive(members().getLast(), write);
-            for (NodeId follower : group()) {
-                super.receive(follower, new AppendEntriesReply(1, true, 1, null));
-            }
-        }
-
-        @Override protected void receive(NodeId from, Msg msg) {
-            boolean leads = role() == Role.LEADER;
-            boolean isAllowed = switch (msg) {
-                case Heartbeat _ -> false;
-                case Election _ -> id().index() <= 1;
-                case Put _ -> leads && log().lastTerm() != term();
-                case ChangeServers change ->
-                    leads && !change.servers().contains(NodeId.of(3 - id().index()));
-                default -> true;
-            };
-            if (isAllowed) super.receive(from, msg);
-        }
-    }
-
-    /** The request to remove this one of the four servers. */
-    public static Raft.ChangeServers remove(int gone) {
-        return new Raft.ChangeServers(first(4).stream().filter(n -> n.index() != gone).toList());
-    }
-
-    /** Whether n1 has committed its change while n0 still uses its own. */
-    public static boolean rivals(Staged n0, Staged n1) {
-        return n0.configuration().servers().equals(remove(3).servers())
-                && n1.configuration().servers().equals(remove(2).servers())
-                && n1.commitIndex() == n1.log().lastIndex();
-    }
-
     /** The story of a counterexample to the claim "safe", or else the verdict. */
-    public static Shown counterexample(Exploration<Staged> search) {
+    public static Shown counterexample(Exploration<?> search) {
         if (!search.hasViolation() || search.finding("safe").trace() == null) {
             return search.verdict();
         }
@@ -302,7 +248,7 @@ public final class RaftServiceFigures {
     }
 
     /** What a search has found out about the claims "safe" and "both changes". */
-    public static String summary(Exploration<Staged> search) {
+    public static String summary(Exploration<?> search) {
         String reached = search.holds("both changes") ? "; both changes happen"
                 : "; both changes were not seen";
         if (search.hasViolation()) return "UNSAFE" + reached;
