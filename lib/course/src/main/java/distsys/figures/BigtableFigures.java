@@ -189,9 +189,7 @@ public final class BigtableFigures {
 
     /** How s3 takes over from s2. It reads the servers' fields memtable and leaseEnd. */
     public static StateTimeline drawTakeover(Run<?> run) {
-        var leases = run.spans("leaseEnd").stream()
-                .filter(span -> span.node().name().equals("s2")).toList();
-        Duration leaseEnd = ms(Long.parseLong(leases.getLast().get("leaseEnd")));
+        Duration leaseEnd = ms(NodeFields.number(run.node(3), "leaseEnd"));
         return run.timeline().rows("s2", "Ann", "s3").states("lamp {memtable.lamp}")
                 .tone("down", "lamp")
                 .bar("s2", ms(4), leaseEnd, "holds its lease")

@@ -120,8 +120,7 @@ public final class CounterFigures {
 
     /** One dot per server. It reads the field total. */
     public static Shown whoHasHeard(Run<?> run) {
-        long informed = NodeFields.texts(run.nodes(), "total")
-                .filter(total -> Long.parseLong(total) > 0).count();
+        long informed = NodeFields.numbers(run.nodes(), "total").filter(total -> total > 0).count();
         return run.population("{total} visitors").at(seconds(Math.round(run.trace().end() / 1e9)))
                 .title("%d of %d servers have heard of the visitors"
                         .formatted(informed, run.nodes().size()));

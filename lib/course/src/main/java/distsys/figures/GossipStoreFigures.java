@@ -48,7 +48,7 @@ public final class GossipStoreFigures {
 
     /** The field value of each server, at the end of the run. */
     public static List<Integer> values(Run<?> run) {
-        return NodeFields.texts(run.nodes(), "value").map(Integer::valueOf).toList();
+        return NodeFields.numbers(run.nodes(), "value").toList();
     }
 
     /** A client that writes 100 times at one server, with this mean pause in milliseconds. */

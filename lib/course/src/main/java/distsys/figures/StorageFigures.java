@@ -35,6 +35,9 @@ public final class StorageFigures {
     public static double rate(Run<?> run) {
         var finishes = run.trace().ofKind(Kind.FIRE, "Done").stream().collect(
                 Collectors.groupingBy(Event::node, Collectors.summarizingLong(Event::time)));
+        if (finishes.isEmpty()) {
+            throw new IllegalArgumentException("no task has finished a file: no timer Done fired");
+        }
         String megabytes = run.spans("megabytes").stream().map(span -> span.get("megabytes"))
                 .filter(Objects::nonNull).findFirst().orElseThrow();
         double bytes = 1e6 * Double.parseDouble(megabytes);
