@@ -962,6 +962,8 @@ assert concurrentWrites().containsKey("inconsistent") : concurrentWrites();
 //
 // - **Reads** all cross that link, so their limit is 125 MB/s. The paper measured 94.
 // - **Writes** to separate files are received three times each, so their limit is 16 × 12.5 / 3 = 67 MB/s. The paper measured 35.
+//
+// That leaves appends. Once you have made your prediction, `throughput` builds this cluster from the library's GFS and measures them.
 
 // %%
 var together = "Sixteen clients append to the same file. "
