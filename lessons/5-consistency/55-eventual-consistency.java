@@ -316,11 +316,14 @@ chart("How many passengers are left without a seat?").subtitle("mean of 40 fligh
 // costs 100 dollars, and an apology 500. Which limit is cheapest?
 
 // %%
+int reportEvery = 1_000;                         // ms
 var flights = new TreeMap<Integer, double[]>();  // tickets sold, by limit
-for (int limit : List.of(65, 70, 75, 80, 85)) flights.put(limit, sales(limit, 1_000));
+for (int limit : List.of(65, 70, 75, 80, 85)) {
+    flights.put(limit, sales(limit, reportEvery));
+}
 int emptySeat = 100;                             // dollars
 knob("an apology costs (dollars)", List.of(100, 500, 2_000, 10_000, 100_000),
-        apology -> costChart(flights, emptySeat, apology)).at(500)
+        apology -> costChart(flights, reportEvery, emptySeat, apology)).at(500)
 
 // %% [markdown]
 // With a low limit the airline pays for empty seats, and with a high one for apologies. The cheapest limit is 80. The desks then sell
@@ -536,7 +539,7 @@ reveal(question, inWords(stale(1, 1, 0, 10)))
     var full = rough.run(ms(2_600));
     assert issued(rough.run(ms(2_300)).nodes()) < 100 && issued(full.nodes()) >= 100 && full.node(PARIS).sold.size() < 100;
     assert excess[0] > 0 && Math.round(excess[2]) == 18 : Arrays.toString(excess);
-    assert costChart(flights, 100, 500).text().contains("cheapest to stop at 80") && apologies(flights.get(80)) > 0;
+    assert costChart(flights, reportEvery, 100, 500).text().contains("cheapest to stop at 80") && apologies(flights.get(80)) > 0;
     assert Math.abs(Arrays.stream(flights.get(80)).average().orElse(0) - 90) < 3 : "tickets at a limit of 80";
     var shop = cluster(2, () -> new Shop(ms(1), ms(100))).latency(constant(ms(1))).withoutFields().crash(0, ms(250)).run(ms(400));
     assert Math.abs(shop.node(0).orders() - shop.node(1).orders() - 50) < 3 : "log shipping";

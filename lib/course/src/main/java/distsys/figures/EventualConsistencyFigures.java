@@ -124,16 +124,18 @@ public final class EventualConsistencyFigures {
                 .title("The desks agree: they have sold the last seat twice");
     }
 
-    /** The probes "really sold" and "known in Paris" of a run of six seconds. */
+    /** The probes "really sold" and "known in Paris" of a run. */
     public static Chart totals(Run<?> run, int seats) {
         var sold = run.series("really sold");
         double[] times = Arrays.stream(sold.times()).mapToDouble(t -> t / 1e9).toArray();
         long issued = Math.round(sold.values()[times.length - 1]);
+        double end = times[times.length - 1];
+        int desks = run.nodes().size();
         return chart(issued + " tickets are sold for " + seats + " seats")
                 .x("time (s)").y("tickets").line("really sold", times, sold.values())
                 .line("known in Paris", times, run.series("known in Paris").values())
-                .paper("seats", new double[] {0, 6}, new double[] {seats, seats})
-                .subtitle("four desks, one flight");
+                .paper("seats", new double[] {0, end}, new double[] {seats, seats})
+                .subtitle((desks == 4 ? "four" : desks) + " desks, one flight");
     }
 
     /** Each desk's field queue, and the apologies. */
@@ -157,8 +159,9 @@ public final class EventualConsistencyFigures {
                 .average().orElse(0))).toArray();
     }
 
-    /** What each limit costs, given the tickets sold on its flights, and two prices in dollars. */
-    public static Chart costChart(Map<Integer, double[]> flights, int empty, int apology) {
+    /** What each limit costs, given its flights' sales, the ms between reports and two prices. */
+    public static Chart costChart(Map<Integer, double[]> flights, int reportEvery, int empty,
+            int apology) {
         double[] total = costs(flights, empty, apology);
         String[] names = flights.keySet().stream().map(limit -> "stop at " + limit)
                 .toArray(String[]::new);
@@ -166,9 +169,11 @@ public final class EventualConsistencyFigures {
         for (int i = 1; i < total.length; i++) {
             if (total[i] < total[cheapest]) cheapest = i;
         }
+        String often = reportEvery == 1_000 ? "a second" : "every " + reportEvery + " ms";
+        int count = flights.values().iterator().next().length;
         return chart("Of these limits, it is cheapest to " + names[cheapest])
-                .subtitle("100 seats; one report a second; mean of 40 flights; an apology costs "
-                        + apology + " dollars")
+                .subtitle(SEATS + " seats; one report " + often + "; mean of " + count
+                        + " flights; an apology costs " + apology + " dollars")
                 .y("cost per flight (dollars)")
                 .bars("empty seats", names, costs(flights, empty, 0))
                 .bars("apologies", names, costs(flights, 0, apology))
