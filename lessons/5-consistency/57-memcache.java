@@ -271,8 +271,9 @@ class Editor extends WebServer {
 }
 
 // %%
+int refills = 15;
 double queriesPerRefill(Supplier<Cache> cache, int perSecond, int queryMs) {
-    int refills = 15, every = 60 + 2 * queryMs, cores = 1_000;
+    int every = 60 + 2 * queryMs, cores = 1_000;
     var run = cluster(1, () -> new Database(ms(queryMs))).with(1, cache)
             .with(1, () -> new Crowd(perSecond, 1)).with(1, () -> new Editor(every))
             .machine(0, Machine.cores(cores)).latency(constant(micros(200)))
@@ -302,7 +303,7 @@ reveal(question, herdInWords(queriesPerRefill(TokenCache::new, 600, 20)))
 
 // %%
 int perQuery = 20;                                 // ms
-herdChart(perQuery, List.of(150, 300, 600, 900),   // reads per second
+herdChart(perQuery, refills, List.of(150, 300, 600, 900),   // reads per second
         rate -> queriesPerRefill(TokenCache::new, rate, perQuery),
         rate -> queriesPerRefill(() -> new LeaseCache(seconds(10)), rate, perQuery))
 

@@ -175,12 +175,12 @@ public final class MemcacheFigures {
     }
 
     /** The queries per refill at these numbers of reads per second, with and without leases. */
-    public static Chart herdChart(int queryMs, List<Integer> perSecond,
+    public static Chart herdChart(int queryMs, int refills, List<Integer> perSecond,
             IntToDoubleFunction withTokens, IntToDoubleFunction withLeases) {
         double[] rates = perSecond.stream().sorted().mapToDouble(rate -> rate).toArray();
         double[] expected = Arrays.stream(rates).map(rate -> 1 + rate * queryMs / 1000).toArray();
         return chart("How many queries does it take to refill one key?")
-                .subtitle("a query takes " + queryMs + " ms; mean of 15 refills")
+                .subtitle("a query takes " + queryMs + " ms; mean of " + refills + " refills")
                 .x("reads per second").y("database queries per refill").xFrom(0).yFrom(0)
                 .line("a token for every miss", rates, rate -> withTokens.applyAsDouble((int) rate))
                 .line("one lease at a time", rates, rate -> withLeases.applyAsDouble((int) rate))
