@@ -104,8 +104,9 @@ public final class TrueTimeFigures {
         long paxos = a.replicated() - a.chosen();
         long wait = a.waited() - a.chosen();
         long whole = a.replied() - a.chosen();
-        return run.timeline().subtitle("Ann's purchase at leader A1; ε = 4 ms")
-                .between(ms(10), ms(32))
+        return run.timeline()
+                .subtitle("Ann's purchase at leader A1; ε = " + inMs(a.epsilon()) + " ms")
+                .between(ms(10), micros(Math.max(32_000, a.replied())))
                 .title("Replication takes %s ms, the commit wait %s ms, and the commit %s ms"
                         .formatted(inMs(paxos), inMs(wait), inMs(whole)))
                 .bar("Paxos", micros(a.chosen()), micros(a.chosen() + Math.max(0, paxos)),
@@ -141,6 +142,16 @@ public final class TrueTimeFigures {
                 .label(answered / 1e3, at / 1e3, "A3 answers");
     }
 
+    /** How often node 1 polls, to a tenth of a second, and how long its first poll travels. */
+    private static String polls(Run<?> run) {
+        double[] sent = run.trace().ofKind(Kind.SEND).stream().filter(e -> e.node().index() == 1)
+                .mapToDouble(Event::millis).toArray();
+        double oneWay = run.trace().ofKind(Kind.DELIVER).getFirst().millis() - sent[0];
+        String often = sent.length < 2 ? ""
+                : " every " + inMs(100 * Math.round((sent[1] - sent[0]) / 100)) + " s";
+        return "one poll" + often + "; " + inMs(1_000 * oneWay) + " ms each way";
+    }
+
     /**
      * The interval of a clock that gains so many µs a second, from the probes earliest and latest.
      */
@@ -158,10 +169,14 @@ public final class TrueTimeFigures {
         String title = "Between polls, ε grows from %.0f to %.0f ms, and the true time %s the "
                 + "interval";
         String stays = inside ? "stays inside" : "leaves";
+        double allowed = IntStream.range(1, at.length) // how fast ε grows, in µs a second
+                .mapToDouble(i -> 1_000 * (half[i] - half[i - 1]) / (at[i] - at[i - 1]))
+                .max().orElse(0);
         return chart(title.formatted(range.getMin(), range.getMax(), stays))
-                .subtitle("one poll every 30 s; 1 ms each way; the clock gains " + gain
-                        + " µs a second, and we allow for 200")
-                .x("time (s)").y("offset from the interval's midpoint (ms)").xFrom(0).xTo(120)
+                .subtitle(polls(run) + "; the clock gains " + gain
+                        + " µs a second, and we allow for " + Math.round(allowed))
+                .x("time (s)").y("offset from the interval's midpoint (ms)").xFrom(0)
+                .xTo(Math.ceil(at[at.length - 1]))
                 .band("earliest to latest", at, Arrays.stream(half).map(e -> -e).toArray(), half)
                 .line("true time", at, truth);
     }
