@@ -710,6 +710,7 @@ double needless(int timeout) {         // failovers per hour, from four runs of 
             .stream().mapToDouble(changes -> changes).sum();
 }
 needlessChart(timeout -> needless(timeout), 100, 125, 150, 200, 300)   // in ms
+        .subtitle("no server fails; estimated from four minutes per timeout")
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from the measurement for 100 ms
@@ -726,15 +727,18 @@ reveal(question, howOften(needless(100)))
 // So why not choose a very long timeout? We pay for that when n1 really crashes. This chart uses our `Supervisor` and `Replica` again:
 
 // %%
+int messageMs = 4;
 double outage(int timeout) {           // ms from the crash to the next acknowledgement
     // n1 crashes at 75 ms, and Ann writes every 10 ms from 80 ms on
     int[] times = IntStream.range(8, timeout / 10 + 20).map(i -> 10 * i).toArray();
-    return database(() -> new Supervisor(timeout), times).latency(constant(ms(4)))
+    return database(() -> new Supervisor(timeout), times)
+            .latency(constant(ms(messageMs)))
             .crash(1, ms(75)).withoutFields().until(ms(timeout + 250)).seeds(1, 1)
             .timeUntil(ms(75), nodes -> nodes.getLast() instanceof Ann ann
                     && !ann.acknowledged.isEmpty())[0];
 }
-outageChart(timeout -> outage(timeout), 100, 200, 300, 400)            // in ms
+outageChart("n1 crashes halfway between two heartbeats", messageMs,
+        timeout -> outage(timeout), 100, 200, 300, 400)                // in ms
 
 // %% [markdown]
 // The outage is roughly the timeout, since fencing and promoting take only a few messages. So choose a timeout above the longest silence

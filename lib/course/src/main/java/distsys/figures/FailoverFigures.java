@@ -191,8 +191,10 @@ public final class FailoverFigures {
         if (run.events().stream().noneMatch(FailoverFigures::isFromN2ToN3)) {
             return picture.title("Who is the primary, and in which epoch?");
         }
-        return picture.title("n1 falls silent, and n2 takes over in epoch 2")
-                .mark(FailoverFigures::isFromN2ToN3, "n3 learns of epoch 2");
+        long epoch = run.trace().ofKind(Kind.DELIVER, "Promote").stream()
+                .mapToLong(e -> e.message().number("epoch")).findFirst().orElse(1);
+        return picture.title("n1 falls silent, and n2 takes over in epoch " + epoch)
+                .mark(FailoverFigures::isFromN2ToN3, "n3 learns of epoch " + epoch);
     }
 
     /** The label of an arrow. An empty label leaves the arrow out. */
@@ -285,19 +287,18 @@ public final class FailoverFigures {
 
     /** The needless failovers per hour, for each timeout in ms. */
     public static Chart needlessChart(IntToDoubleFunction needless, int... timeouts) {
-        var chart = chart("How often is a healthy primary replaced?")
-                .subtitle("no server fails; estimated from four minutes per timeout");
+        var chart = chart("How often is a healthy primary replaced?");
         return byTimeout(chart, "needless failovers per hour", needless, timeouts);
     }
 
-    /** The time without writes after a crash, for each timeout in ms. */
-    public static Chart outageChart(IntToDoubleFunction outage, int... timeouts) {
-        int beatAndDelay = 50 + 4;
+    /** The time without writes after the crash described, for each timeout in ms. */
+    public static Chart outageChart(String crash, int messageMs, IntToDoubleFunction outage,
+            int... timeouts) {
+        int beatAndDelay = 50 + messageMs;
         boolean isHasty = Arrays.stream(timeouts).anyMatch(timeout -> timeout <= beatAndDelay);
         String warning = isHasty ? "; the shortest timeout may replace n1 before it crashes" : "";
         var chart = chart("How long does Ann wait after a real crash?")
-                .subtitle("n1 crashes halfway between two heartbeats; messages take 4 ms"
-                        + warning);
+                .subtitle(crash + "; messages take " + messageMs + " ms" + warning);
         return byTimeout(chart, "time without writes (ms)", outage, timeouts);
     }
 
