@@ -477,15 +477,19 @@ Cluster<Node<?>> machines(String design, int servers) {
     return Lab.<Node<?>>cluster(servers, server).machine(Machine.cores(1))
             .fifo().latency(constant(ms(1))).withoutFields();
 }
+int clientCount = 25, measuredFor = 5;          // seconds, after 2 s of warming up
 double throughput(String design, int servers, int percent) {       // % of writes
-    return machines(design, servers).with(25, () -> new Eager(design, servers, percent))
-            .run(seconds(7)).nodesOf(Eager.class).stream()
-            .mapToInt(Eager::counted).sum() / 5.0;
+    return machines(design, servers)
+            .with(clientCount, () -> new Eager(design, servers, percent))
+            .run(seconds(2 + measuredFor)).nodesOf(Eager.class).stream()
+            .mapToDouble(Eager::counted).sum() / measuredFor;
 }
 
 // %%
 int chainLength = 3;                            // the paper has 2, 3 and 10
-figure4(chainLength, (design, percent) -> throughput(design, chainLength, percent))
+figure4((design, percent) -> throughput(design, chainLength, percent))
+        .subtitle("servers: " + chainLength + "; " + clientCount + " clients; "
+                + measuredFor + " s measured for each point")
 
 // %% [markdown]
 // As in the paper's figure 4, the chain's throughput is never below that of primary-backup. The busiest server sets

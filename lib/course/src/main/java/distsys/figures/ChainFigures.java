@@ -215,11 +215,10 @@ public final class ChainFigures {
     }
 
     /** The paper's chart, from the throughput of a design at a percentage of writes. */
-    public static Chart figure4(int servers, ToDoubleBiFunction<String, Integer> throughput) {
+    public static Chart figure4(ToDoubleBiFunction<String, Integer> throughput) {
         double[] percents = {0, 5, 10, 15, 25, 50};
         var chart = chart("Throughput as the share of writes grows").x("writes (% of requests)")
-                .y("requests per second")
-                .subtitle("servers: " + servers + "; 25 clients; 5 s measured for each point");
+                .y("requests per second");
         for (String design : List.of("chain", "primary-backup", "weak")) {
             chart = chart.line(design, percents,
                     percent -> throughput.applyAsDouble(design, (int) percent));
