@@ -595,7 +595,8 @@ calm.touch().title("Can Ann get two coffees even if no message is lost?")
 // On a network that loses messages at random, it happens regularly:
 
 // %%
-knob("loss (%)", 0, 50, percent -> lossChart(cafe(Naive::new), percent)).at(20)
+int runFor = 2;                                        // seconds
+knob("loss (%)", 0, 50, percent -> lossChart(cafe(Naive::new), runFor, percent)).at(20)
 
 // %% [markdown]
 // ### How it works
@@ -895,8 +896,8 @@ stress(MyStore::new, asker, 50)            // 50 is the number of seeds
     assert hasTwo(calm.duplicating(order.seq(), ms(5))) : "a duplicate";
     assert checkedConversation(twice).text().contains("a second coffee")
             && !checkedConversation(calm).text().contains("second") : "callout";
-    assert lossChart(cafe(Naive::new), 0).text().contains(" in 0 of 50")
-            && !lossChart(cafe(Naive::new), 20).text().contains(" in 0 of 50") : "loss";
+    assert lossChart(cafe(Naive::new), runFor, 0).text().contains(" in 0 of 50")
+            && !lossChart(cafe(Naive::new), runFor, 20).text().contains(" in 0 of 50") : "loss";
     assert calm.sent("ClientReply") == 2 && twice.history().get(0).returnedAt() < ms(600).toNanos() : "with rule 1 and the pending list";
     assert lastRead(cafe(Naive::new).crash(0, ms(100)).run()).equals("“coffee”") : "with rule 2";
 

@@ -194,9 +194,9 @@ public final class KeyValueLabFigures {
         return new Fault.Cut(at, at.plus(length), List.of(0), List.of(1, 2), false);
     }
 
-    /** The share of this café's runs with too many coffees, if so many messages are lost. */
-    public static Chart lossChart(Cluster<?> cafe, int percent) {
-        var reads = cafe.loss(percent / 100.0).withoutFields().seeds(1, 50)
+    /** The share of this café's runs, of so many seconds, with too many coffees at this loss. */
+    public static Chart lossChart(Cluster<?> cafe, int runFor, int percent) {
+        var reads = cafe.until(seconds(runFor)).loss(percent / 100.0).withoutFields().seeds(1, 50)
                 .map(KeyValueLabFigures::lastRead);
         int none = Collections.frequency(reads, "nothing");
         int one = Collections.frequency(reads, "“coffee”");
@@ -204,7 +204,8 @@ public final class KeyValueLabFigures {
         String title = "With %d%% loss, Ann sees more than one coffee in %d of 50 runs";
         return chart(title.formatted(percent, more)).y("runs").yFrom(0).yTo(50)
                 .bars("runs",
-                        new String[] {"one coffee", "more than one", "still waiting after 2 s"},
+                        new String[] {"one coffee", "more than one",
+                            "still waiting after " + runFor + " s"},
                         new double[] {one, more, none});
     }
 
