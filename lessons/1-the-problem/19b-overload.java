@@ -14,7 +14,8 @@ lesson("19b-overload", "0.1")
 
 // %% tags=["recorded"]
 // Recorded: a database's queue, six seconds after the network was repaired
-queueOf(miniature(Database::new)).title("The network was repaired at 5 s, yet every query expires before its turn")
+queueOf(miniature(Database::new)).subtitle(inMiniature)
+        .title("The network was repaired at 5 s, yet every query expires before its turn")
 
 // %% [markdown]
 // This database can answer five queries a second, and its users ask for only four. Yet since a short network outage, its queue has kept
@@ -265,7 +266,8 @@ Object withAdmission() {
         }
     });
     assert run.node(0) instanceof Web web && web.inTime() == web.replies() && web.inTime() > 40 : "no work is wasted";
-    return queueOf(run).at(ms(5_700)).title("With an admission rule, the queue stays short and no work is wasted");
+    return queueOf(run).at(ms(5_700)).subtitle(inMiniature)
+            .title("With an admission rule, the queue stays short and no work is wasted");
 }
 withAdmission()
 
@@ -586,13 +588,16 @@ class Writer extends Node<Object> {
 }
 
 // %%
+int typicalDelay = 10;                             // of a message, in ms
 Run<?> contend(int clients, Backoff backoff) {     // until each has written once
     return cluster(1, Row::new).with(clients, () -> new Writer(backoff))
-            .latency(Distribution.logNormal(ms(10), 0.2))
+            .latency(Distribution.logNormal(ms(typicalDelay), 0.2))
             .withoutFields().events(5_000_000).seed(1).run();
 }
 var contended = contention(List.of(10, 25, 50, 100), Backoff.values(),
-        (clients, backoff) -> contend(clients, backoff));
+        (clients, backoff) -> contend(clients, backoff))
+        .subtitle("Brooker's experiment; messages take about " + typicalDelay + " ms; "
+                + "one run per point; the numbers are for the last point");
 contended
 
 // %% [markdown]
@@ -620,7 +625,9 @@ Run<Node<?>> miniature(Supplier<Database> design) {
     return cluster(1, () -> new Web(4)).with(1, slow).names("web", "database")
             .latency(constant(ms(1))).fault(outage).run(seconds(12));
 }
-queueOf(miniature(NewestFirst::new))
+var inMiniature = "4 new requests a second, and the database can serve 5; "
+        + "the network holds queries back from 3 s to 5 s";
+queueOf(miniature(NewestFirst::new)).subtitle(inMiniature)
 
 // %% [markdown]
 // A client can also stop calling altogether. A **circuit breaker** is normally *closed*, and lets calls through. If too many fail, it

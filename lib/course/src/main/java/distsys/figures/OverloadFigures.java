@@ -315,9 +315,7 @@ public final class OverloadFigures {
             BiFunction<Integer, B, Run<?>> contend) {
         var sizes = clients.stream().sorted().distinct().toList();
         var chart = chart("Writes attempted until every client has succeeded")
-                .x("contending clients").y("writes attempted").yFrom(0)
-                .subtitle("Brooker's experiment; messages take about 10 ms; one run per point; "
-                        + "the numbers are for the last point");
+                .x("contending clients").y("writes attempted").yFrom(0);
         for (B backoff : backoffs) {
             var runs = sizes.stream().<Run<?>>map(size -> contend.apply(size, backoff)).toList();
             String name = backoff.name().toLowerCase(Locale.ROOT).replace('_', ' ');
@@ -332,9 +330,7 @@ public final class OverloadFigures {
     /** The database's queue in the small version of the storm. */
     public static Queues queueOf(Run<?> run) {
         return run.queues("queue").expires("{query.deadline}").retry("{query.attempt}")
-                .at(ms(10_900)).upTo(36)
-                .subtitle("4 new requests a second, and the database can serve 5; "
-                        + "the network holds queries back from 3 s to 5 s");
+                .at(ms(10_900)).upTo(36);
     }
 
     /** The states of a circuit breaker. */
