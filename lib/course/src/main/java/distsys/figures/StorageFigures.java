@@ -19,6 +19,7 @@ import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.LogLine;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -45,18 +46,26 @@ public final class StorageFigures {
                 .mapToDouble(t -> bytes * (t.getCount() - 1) / (t.getMax() - t.getMin())).sum();
     }
 
-    /** When four of the hundred tasks wait, and when they read. It reads their field state. */
+    /** When four of the tasks wait, and when they read. It reads their field state. */
     public static StateTimeline tasks(Run<?> run) {
         var picture = run.timeline();
         Duration end = ms(75);
-        for (var span : run.spans("state")) {
-            if (span.node().index() % 22 != 21 || span.from().compareTo(end) >= 0) continue;
-            picture = picture.bar("task " + (span.node().index() / 22 + 1), span.from(),
+        var spans = run.spans("state").stream().filter(span -> span.get("state") != null).toList();
+        var tasks = spans.stream().map(span -> span.node().index()).distinct().sorted().toList();
+        int step = Math.max(1, tasks.size() * 22 / 100); // spreads the four over the whole job
+        var drawn = tasks.stream().filter(index -> index % step == step - 1).limit(4).toList();
+        String[] rows = new String[drawn.size()];
+        Arrays.setAll(rows, row -> "task " + (row + 1));
+        for (var span : spans) {
+            int row = drawn.indexOf(span.node().index());
+            if (row < 0 || span.from().compareTo(end) >= 0) continue;
+            picture = picture.bar(rows[row], span.from(),
                     Collections.min(List.of(span.to(), end)), span.get("state").replace("\"", ""));
         }
-        return picture.rows("task 1", "task 2", "task 3", "task 4")
+        return picture.rows(rows)
                 .tone("wait", "waits").tone("good", "reads").between(ms(25), end)
-                .subtitle("4 of 100 tasks; the whole job reads %.1f GB/s".formatted(rate(run)));
+                .subtitle("%d of %d tasks; the whole job reads %.1f GB/s"
+                        .formatted(drawn.size(), tasks.size(), rate(run)));
     }
 
     /** The option of the prediction that fits this ratio of two rates. */
