@@ -452,6 +452,7 @@ double falsePositives(double loss, int k) {     // in percent
 }
 double lossRate = 0.1;
 falsePositiveChart(lossRate, List.of(0, 1, 2, 3), k -> falsePositives(lossRate, k))
+        .subtitle("100 nodes, 6,000 probes per bar")    // 100 × 20 probes × 3 seeds
 
 // %% tags=["check"]
 {

@@ -170,7 +170,6 @@ public final class SwimFigures {
         double[] expected = helpers.stream().mapToDouble(k -> 100 * Formulas.falseAlarm(loss, k))
                 .toArray();
         return chart("False positives when %.0f%% of messages are lost".formatted(100 * loss))
-                .subtitle("100 nodes, 6,000 probes per bar")
                 .x("helpers").y("probes of healthy nodes that fail (%)")
                 .bars("measured", names, measured).paper("formula", names, expected);
     }
