@@ -115,6 +115,7 @@ double lostWrites(int pause) {                        // 200 minus the winning b
 var pauses = List.of(100, 300, 1_000, 3_000, 10_000, 30_000);     // means, in ms
 double toReachAll = spreadTime(OneNumber::new, 10, 40);           // servers, runs
 lostChart(pauses, pause -> lostWrites(pause), toReachAll)
+        .subtitle("10 servers, 2 writers, 100 writes each; mean of 3 runs")
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from those runs

@@ -73,7 +73,6 @@ public final class GossipStoreFigures {
     public static Chart lostChart(List<Integer> pauses, IntToDoubleFunction lostAt,
             double spreadSeconds) {
         return chart("Lost writes, by how often two people write")
-                .subtitle("10 servers, 2 writers, 100 writes each; mean of 3 runs")
                 .x("mean pause between one person's writes (s)").logX()
                 .y("writes lost, out of 200").yFrom(0)
                 .line("lost", pauses.stream().sorted().toList(), pause -> pause / 1000.0,
