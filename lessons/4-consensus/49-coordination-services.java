@@ -663,6 +663,12 @@ reconfigure(true).verdict(view -> zooCards(view))    // try false: no watch
     assert writeSeconds(cell.run(seconds(35))) < 0.05 : "no partition";
     var drifting = cell.partition(seconds(15), seconds(33), 1).fault(new Fault.ClockDrift(ms(0), 0, 0.05)).run(seconds(35));
     assert staleSeconds(drifting) > 0.1 : staleSeconds(drifting);
+    class Edited extends ChubbyClient {
+        @Override protected void start() { super.start(); after(seconds(16), new Put("edited")); }
+    }
+    var edited = cluster(1, ChubbyMaster::new).with(1, ChubbyClient::new).with(1, Edited::new).names("master", "Ann", "Bob").fifo()
+            .seed(2).partition(seconds(15), seconds(33), 1).fault(new Fault.ClockDrift(ms(0), 0, 0.05)).run(seconds(35));
+    assert staleSeconds(edited) > 0.1 : "stale, whatever value is written";
     var failedOver = cell.crash(0, seconds(14), seconds(15)).run(seconds(35));
     assert failedOver.sent("Stored") == 1 && staleSeconds(failedOver) == 0 : "a write after a fail-over";
 

@@ -17,6 +17,7 @@ import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.MessageText;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.IntToLongFunction;
@@ -78,7 +79,16 @@ public final class CoordinationFigures {
     public static StateTimeline sessionChart(Run<?> run, long expired) {
         return run.timeline("status")
                 .title(expired + " of " + (run.nodes().size() - 1) + " sessions expire")
-                .subtitle("the master crashes after 20 s, and a new one takes over later");
+                .subtitle(masterCrash(run));
+    }
+
+    private static String masterCrash(Run<?> run) {
+        for (Event crash : run.trace().ofKind(Kind.CRASH)) {
+            if (crash.node().index() != 0) continue;
+            String after = String.valueOf(crash.time() / 1e9).replaceAll("\\.0$", "");
+            return "the master crashes after " + after + " s, and a new one takes over later";
+        }
+        return "the master does not crash";
     }
 
     /** The prediction's answer, from how many sessions expire in an outage of so many seconds. */
@@ -87,12 +97,22 @@ public final class CoordinationFigures {
         return expiredIn.applyAsLong(1) == 0 ? "about half" : "all 61";
     }
 
-    /** For how long a client still has the old file when the master has the new one. */
+    /** For how long a client still has a value of the file that the master has replaced. */
     public static double staleSeconds(Run<?> run) {
         var spans = run.orThrow().spans("file");
-        return spans.stream().filter(now -> now.node().index() == 0 && now.is("new"))
-                .flatMap(now -> spans.stream().filter(copy -> copy.is("old")).map(now::overlap))
-                .mapToDouble(overlap -> overlap.toNanos() / 1e9).max().orElse(0);
+        var replaced = new HashSet<String>();
+        long longest = 0;
+        for (var master : spans) {
+            if (master.node().index() != 0) continue;
+            replaced.remove(master.get("file"));
+            for (var copy : spans) {
+                if (copy.node().index() != 0 && replaced.contains(copy.get("file"))) {
+                    longest = Math.max(longest, master.overlap(copy).toNanos());
+                }
+            }
+            replaced.add(master.get("file"));
+        }
+        return longest / 1e9;
     }
 
     private static double firstSent(Run<?> run, String type) {
