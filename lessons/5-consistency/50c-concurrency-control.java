@@ -564,12 +564,14 @@ reveal(herd, roughly(hotRow(Optimistic::new, 40)))
 // The fewer keys there are, the higher the contention.
 
 // %%
+int runMillis = 125;
 double rate(Supplier<Store> scheme, boolean sorted, double keys, int updates) {
     var plans = new RandomPlans((int) keys, updates, sorted);
-    return 8 * commits(busy(scheme, Teller::new, plans, 1).run(ms(125)));  // per second
+    var run = busy(scheme, Teller::new, plans, 1).run(ms(runMillis));
+    return 1000.0 * commits(run) / runMillis;          // per second
 }
 Chart throughput(int updates, double... keys) {        // at least 3 keys, ascending
-    return contentionChart(updates)
+    return contentionChart(updates, runMillis)
         .line("snapshots", keys, k -> rate(Snapshots::new, false, k, updates))
         .line("optimistic", keys, k -> rate(Optimistic::new, false, k, updates))
         .line("locks in key order", keys, k -> rate(Locking::new, true, k, updates))

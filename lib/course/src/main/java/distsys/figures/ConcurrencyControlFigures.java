@@ -387,9 +387,10 @@ public final class ConcurrencyControlFigures {
     }
 
     /** The axes for commits per second against keys. The lesson adds a line for each scheme. */
-    public static Chart contentionChart(int updates) {
+    public static Chart contentionChart(int updates, int runMillis) {
         return chart("Throughput against contention")
-                .subtitle("8 clients update " + updates + " of 3 keys; one run of 125 ms per point")
+                .subtitle("8 clients update %d of 3 keys; one run of %d ms per point"
+                        .formatted(updates, runMillis))
                 .x("keys in the database").logX().y("commits per second").yFrom(0);
     }
 }
