@@ -698,10 +698,11 @@ class Cache extends Node<Object> {
 // off a cache together with its reader.
 
 // %%
-int SERVER = 0, CACHE = 1, OTHER_CACHE = 2, READER = 5;    // READER uses CACHE
+int caches = 4;
+int SERVER = 0, CACHE = 1, OTHER_CACHE = 2, READER = caches + 1;  // READER uses CACHE
 Cluster<Node<?>> readers(Duration term, Duration pause) {
-    var all = cluster(1, () -> new FileServer(term)).with(4, Cache::new);
-    for (int cache : List.of(1, 2, 3, 4)) {
+    var all = cluster(1, () -> new FileServer(term)).with(caches, Cache::new);
+    for (int cache : IntStream.rangeClosed(1, caches).toArray()) {
         all = all.client("reader" + cache, c -> {
             while (true) {
                 c.pause(c.random().exponential(pause));
@@ -769,11 +770,14 @@ List.of(trial("no faults"),
 // server.
 
 // %%
+int readEvery = 1, runSeconds = 300;       // both in seconds
 double serverShare(double term) {          // in % of all reads
-    var run = readers(ms((long) (1_000 * term)), seconds(1)).run(seconds(300));
+    var run = readers(ms((long) (1_000 * term)), seconds(readEvery))
+            .run(seconds(runSeconds));
     return 100.0 * run.sent("Fetch") / run.sent("Read");
 }
 savings(term -> serverShare(term), 0, 1, 2, 5, 10, 20, 30)     // terms, in seconds
+        .subtitle(readOnlyLoad(caches, readEvery, runSeconds))
 
 // %% [markdown]
 // The measured points follow the formula, and most of the benefit comes from the first few seconds. The paper reaches the same conclusion:

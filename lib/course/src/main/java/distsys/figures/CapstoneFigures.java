@@ -225,8 +225,14 @@ public final class CapstoneFigures {
         double[] formula = DoubleStream.of(xs).map(term -> 100 / (1 + term)).toArray();
         return chart("With a 10-second lease, %d%% of reads reach the server"
                         .formatted(Math.round(serverShare.applyAsDouble(10))))
-                .subtitle("4 caches, each read once a second on average; no writes; 300 s")
                 .x("lease term (s)").y("reads that reach the server (%)")
                 .points("measured", terms, shares).paper("100 / (1 + term)", xs, formula);
+    }
+
+    /** The subtitle for {@link #savings}. Both times are in seconds. */
+    public static String readOnlyLoad(int caches, int readEvery, int runSeconds) {
+        String often = readEvery == 1 ? "once a second" : "every " + readEvery + " s";
+        return "%d caches, each read %s on average; no writes; %d s"
+                .formatted(caches, often, runSeconds);
     }
 }
