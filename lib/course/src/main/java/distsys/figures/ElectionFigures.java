@@ -131,7 +131,7 @@ public final class ElectionFigures {
      * @param ranges the two ends of each range, in ms
      * @param outages from a range's least and greatest timeout to the times of its trials
      */
-    public static Chart linePerRange(int delay, int[] ranges,
+    public static Chart linePerRange(int servers, int delay, int[] ranges,
                                      BiFunction<Integer, Integer, double[]> outages) {
         var lines = Chart.cdf("Time without a leader, by range of timeouts")
                 .x("time since the crash (ms)").logX().y("trials with a new leader (%)");
@@ -143,8 +143,8 @@ public final class ElectionFigures {
             trials = times.length;
             lines.cdfUpTo(10_000, min + "–" + max + " ms", times);
         }
-        return lines.subtitle("5 servers, messages take %d to %d ms; %d trials per line"
-                .formatted(delay, delay + 1, trials));
+        return lines.subtitle("%d servers, messages take %d to %d ms; %d trials per line"
+                .formatted(servers, delay, delay + 1, trials));
     }
 
     /** The middle one of these times, or the smaller of the two in the middle. */
