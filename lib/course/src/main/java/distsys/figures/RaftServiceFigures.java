@@ -243,8 +243,7 @@ public final class RaftServiceFigures {
                 .quotes(_ -> "").relabel("unsafe")
                 .entries(e -> e.replaceAll("Configuration\\(\\[(.*)], \\[]\\)", "servers $1"))
                 .title("A committed entry is not safe")
-                .subtitle("a shortest counterexample, "
-                        + "within three requests, three partitions and two timeouts");
+                .subtitle("a shortest counterexample, within the limits of the search");
     }
 
     /** What a search has found out about the claims "safe" and "both changes". */
