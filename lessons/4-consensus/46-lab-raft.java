@@ -1041,7 +1041,7 @@ predict(missing, "", "more than one vote per server and term",
         "votes only for servers whose log is at least as up to date", "a disk")
 
 // %%
-// Plausible, with each of the four changes
+// Plausible, with three of the four changes
 class ManyVotes extends Plausible {
     @Override protected void hear(NodeId from, Object msg) {
         if (msg instanceof RequestVote m && m.term() == term) {
@@ -1055,6 +1055,20 @@ class FastHeartbeats extends Plausible {
         else super.resetTimer();
     }
 }
+class UsesDisk extends Plausible {
+    @Override protected void begin() {
+        log.addAll(disk().read("log", List.of()));
+        super.begin();
+    }
+    @Override protected void hear(NodeId from, Object msg) {
+        super.hear(from, msg);
+        disk().write("log", List.copyOf(log));
+        disk().sync();
+    }
+}
+
+// %% jupyter={"source_hidden": true}
+// Helper: ComparesLogs, the remaining change (it gives away part of the lab)
 class ComparesLogs extends Plausible {   // the later last term wins, then the length
     record WithEnd(Object msg, int lastTerm, int length) {}
     int lastTerm;                        // in which my last note was added
@@ -1077,17 +1091,6 @@ class ComparesLogs extends Plausible {   // the later last term wins, then the l
         if (behind && inner instanceof RequestVote m) {  // refuse, but adopt the term
             if (m.term() > term) { term = m.term(); leads = false; }
         } else super.hear(from, inner);
-    }
-}
-class UsesDisk extends Plausible {
-    @Override protected void begin() {
-        log.addAll(disk().read("log", List.of()));
-        super.begin();
-    }
-    @Override protected void hear(NodeId from, Object msg) {
-        super.hear(from, msg);
-        disk().write("log", List.copyOf(log));
-        disk().sync();
     }
 }
 
