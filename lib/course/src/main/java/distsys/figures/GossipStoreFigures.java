@@ -74,7 +74,7 @@ public final class GossipStoreFigures {
             double spreadSeconds) {
         return chart("Lost writes, by how often two people write")
                 .x("mean pause between one person's writes (s)").logX()
-                .y("writes lost, out of 200").yFrom(0)
+                .y("writes lost").yFrom(0)
                 .line("lost", pauses.stream().sorted().toList(), pause -> pause / 1000.0,
                         lostAt::applyAsDouble)
                 .mark(spreadSeconds, "time to reach all servers");

@@ -223,8 +223,7 @@ public final class KeyValueLabFigures {
                 .note("AppendEntries",
                         "The followers append it to theirs, but do not execute it yet.")
                 .note("Appended",
-                        "With the first acknowledgement, two of three servers have it. The leader "
-                                + "commits and executes it.")
+                        "Once a majority of the servers has it, the leader commits and executes it.")
                 .note("ClientReply",
                         "Ann gets her reply. The followers’ maps catch up with the leader’s next "
                                 + "message.").diagram();
