@@ -699,12 +699,14 @@ payments.touch().title("Can you make the client pay twice?")
 // average.
 
 // %%
+int sampleSize = 2_000;
 double attempts(double p) {                 // the mean per call
-    var run = echoCalls(2_000, ms(30)).loss(p).seed(1).withoutFields().run();
-    return run.sent("Echo") / 2_000.0;
+    var run = echoCalls(sampleSize, ms(30)).loss(p).seed(1).withoutFields().run();
+    return run.sent("Echo") / (double) sampleSize;
 }
 attemptsChart(p -> attempts(p),
         0, 0.1, 0.2, 0.3, 0.4)              // the share of messages that are lost
+        .subtitle("%,d calls per point".formatted(sampleSize))
 
 // %% [markdown]
 // ### Watch a short test
@@ -750,7 +752,7 @@ var process = workload("echo", EchoServer::new).nodes(1).rate(100).requests(20)
 // %% [markdown]
 // ### A test without writes
 //
-// `.mix(…)` sets the share of reads, and we turn it up to 100%. What can go wrong if no client ever writes?
+// `.mix(…)` sets the share of reads, from 0 to 1, and we turn it all the way up. What can go wrong if no client ever writes?
 
 // %%
 var onlyReads = hasty.rate(200).mix(1).run();   // the share of requests that are reads

@@ -48,7 +48,7 @@ public final class GossipStoreFigures {
 
     /** The field value of each server, at the end of the run. */
     public static List<Integer> values(Run<?> run) {
-        return NodeFields.texts(run.nodes(), "value").map(Integer::valueOf).toList();
+        return NodeFields.numbers(run.nodes(), "value").toList();
     }
 
     /** A client that writes 100 times at one server, with this mean pause in milliseconds. */
@@ -73,9 +73,8 @@ public final class GossipStoreFigures {
     public static Chart lostChart(List<Integer> pauses, IntToDoubleFunction lostAt,
             double spreadSeconds) {
         return chart("Lost writes, by how often two people write")
-                .subtitle("10 servers, 2 writers, 100 writes each; mean of 3 runs")
                 .x("mean pause between one person's writes (s)").logX()
-                .y("writes lost, out of 200").yFrom(0)
+                .y("writes lost").yFrom(0)
                 .line("lost", pauses.stream().sorted().toList(), pause -> pause / 1000.0,
                         lostAt::applyAsDouble)
                 .mark(spreadSeconds, "time to reach all servers");

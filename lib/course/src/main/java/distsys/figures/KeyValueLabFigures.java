@@ -194,9 +194,9 @@ public final class KeyValueLabFigures {
         return new Fault.Cut(at, at.plus(length), List.of(0), List.of(1, 2), false);
     }
 
-    /** The share of this café's runs with too many coffees, if so many messages are lost. */
-    public static Chart lossChart(Cluster<?> cafe, int percent) {
-        var reads = cafe.loss(percent / 100.0).withoutFields().seeds(1, 50)
+    /** The share of this café's runs, of so many seconds, with too many coffees at this loss. */
+    public static Chart lossChart(Cluster<?> cafe, int runFor, int percent) {
+        var reads = cafe.until(seconds(runFor)).loss(percent / 100.0).withoutFields().seeds(1, 50)
                 .map(KeyValueLabFigures::lastRead);
         int none = Collections.frequency(reads, "nothing");
         int one = Collections.frequency(reads, "“coffee”");
@@ -204,7 +204,8 @@ public final class KeyValueLabFigures {
         String title = "With %d%% loss, Ann sees more than one coffee in %d of 50 runs";
         return chart(title.formatted(percent, more)).y("runs").yFrom(0).yTo(50)
                 .bars("runs",
-                        new String[] {"one coffee", "more than one", "still waiting after 2 s"},
+                        new String[] {"one coffee", "more than one",
+                            "still waiting after " + runFor + " s"},
                         new double[] {one, more, none});
     }
 
@@ -222,8 +223,7 @@ public final class KeyValueLabFigures {
                 .note("AppendEntries",
                         "The followers append it to theirs, but do not execute it yet.")
                 .note("Appended",
-                        "With the first acknowledgement, two of three servers have it. The leader "
-                                + "commits and executes it.")
+                        "Once a majority of the servers has it, the leader commits and executes it.")
                 .note("ClientReply",
                         "Ann gets her reply. The followers’ maps catch up with the leader’s next "
                                 + "message.").diagram();
@@ -258,6 +258,10 @@ public final class KeyValueLabFigures {
             if (!result.passes()) return result;
             if (answered(run) < 40) return run.history();
         }
+        return allPass(seeds);
+    }
+
+    private static String allPass(int seeds) {
         return "All %,d histories are linearizable, and each of the %,d calls was answered"
                 .formatted(seeds, 40 * seeds);
     }
@@ -347,7 +351,7 @@ public final class KeyValueLabFigures {
         long answered = answered(run);
         Object random = stress(instancesOf(store), asker, seeds);
         boolean isLinearizable = answered > 0 && verdict(run).equals("linearizable");
-        boolean isRobust = random instanceof String;
+        boolean isRobust = random.equals(allPass(seeds)); // an error is a sentence too
         boolean survives = answered == 4 && isLinearizable && isRobust;
         String outcome = survives ? "survives a crashed leader and a partition"
                 : "does not pass its tests yet";
