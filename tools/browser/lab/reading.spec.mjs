@@ -53,7 +53,7 @@ test('hidden cells run when needed, and hide no error or old result', async ({ p
   const added = (id, source) => ({ ...cells[1], id, source, metadata: {} });
   const picture = notebookCell(page, 3), own = notebookCell(page, 2).locator('.cm-content');
   lab.write(FIRST, { ...lessons.get(FIRST), cells: [cells[0], cells[1],
-    added('own', 'int ms(int n) { return n; }'), cells[2], added('last', 'Store.')] });
+    added('own', 'int takingTurns(int n) { return n; }'), cells[2], added('last', 'Store.')] });
   await lab.open(FIRST);
   await expect(picture.locator('.distsys-run')).toBeVisible();
   await notebookCell(page, 0).focus();
@@ -71,15 +71,16 @@ test('hidden cells run when needed, and hide no error or old result', async ({ p
   await test.step('an error shows the code', async () => {
     await picture.locator('.distsys-run').click();
     await expect(picture.locator('.cm-content')).toBeVisible();
-    await expect(picture.locator('.jp-Cell-outputArea')).toContainText('Duration');
+    await expect(picture.locator('.jp-Cell-outputArea')).toContainText('takingTurns');
   });
 
   await test.step('an edit removes the result that depends on it', async () => {
-    await own.fill('Duration ms(int n) { return Duration.ofMillis(n); }');
+    const figure = 'distsys.figures.LostUpdateFigures.takingTurns()';
+    await own.fill(`Shown takingTurns() { return ${figure}; }`);
     await picture.locator('.distsys-run').click();
     await expect(picture.locator('.jp-Cell-outputArea')).toContainText('Ann adds one');
     await expect(picture.locator('.cm-content')).toBeHidden();
-    await own.fill('Duration ms(int n) { return Duration.ofMillis(2 * n); }');
+    await own.fill(`Shown takingTurns() { return ${figure}.toScale(); }`);
     await expect(picture.locator('.jp-OutputArea-output')).toHaveCount(0);
     await expect(picture.locator('.distsys-run')).toBeVisible();
   });
