@@ -22,7 +22,7 @@ test('two people edit one text', async ({ page, server }) => {
   await test.step('the editors become live while the reader reads', async () => {
     // Of the later cells, only the knob and what it needs may run ahead.
     const { cells } = lessonAt(LESSON), editors = cells.findIndex((cell) => cell.source.includes('= editors('));
-    const isForKnob = ({ source }) => /^(record Place|class ByFraction|\/\/ Helper: the number|knob\()/.test(source);
+    const isForKnob = ({ source }) => /^(record Place|class ByFraction|BigDecimal lastNumber)/.test(source);
     server.publishLesson(LESSON, cells.filter((cell, index) => index <= editors || isForKnob(cell)));
     await page.goto(pageOf(LESSON));
     await reach(card);
