@@ -9,6 +9,7 @@
 // %% tags=["setup"]
 import static distsys.Lab.*;
 import static distsys.figures.BuildingBlockFigures.*;
+import static distsys.figures.SiteLoads.*;
 import distsys.algo.proxy.*;
 import distsys.model.Machine;
 import distsys.model.Work;
@@ -194,7 +195,9 @@ class CachingServer extends ImageServer {
         if (cache.size() > 60) cache.removeFirst();      // the least recently used
     }
 }
-disks(site(4, 1, CachingServer::new, 500))
+addMachines((readers, uploaders, hasCache) ->
+        site(readers, uploaders, hasCache ? CachingServer::new : ImageServer::new, 10)
+                .run(ms(300_090)))
 
 // %% [markdown]
 // The cache works well: all four read disks have less to do, and the hot spot is gone. But look at the last row, which is exactly as

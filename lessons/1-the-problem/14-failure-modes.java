@@ -8,6 +8,7 @@
 // %% tags=["setup"]
 import static distsys.Lab.*;
 import static distsys.figures.FailureModeFigures.*;
+import static distsys.figures.QuorumGroups.*;
 import distsys.algo.detect.*;
 import distsys.algo.failure.*;
 import distsys.run.Distribution;
@@ -479,15 +480,14 @@ showRead(lateWrite(twoOfThree, ms(50)))
 //
 // ### Why the reader gets 42
 //
-// Was that luck? Take five replicas, and let the reader try to avoid the three that acknowledged the write. Only two others are left, and
-// it needs three responses.
-//
-// | replica | r0 | r1 | r2 | r3 | r4 |
-// |---|---|---|---|---|---|
-// | acknowledged the write | ● | ● | ● | | |
-// | responds to the reader | | | **42, version 1** | 0, version 0 | 0, version 0 |
-//
-// The two groups must share a replica, here r2, and its version wins. Groups that are large enough to be sure of overlapping are called
+// Was that luck? Take five replicas, and be the network yourself: you choose which of them each client can reach. Try to keep the two
+// groups apart, so that the reader gets 0. Then let both clients wait for only two replicas, and try again.
+
+// %%
+twoGroups((w, r) -> store(5, () -> new StoreWriter(w), () -> new StoreReader(r)))
+
+// %% [markdown]
+// With three each, the groups must share a replica, and its version wins. Groups that are large enough to be sure of overlapping are called
 // **quorums**. Majorities are the usual choice, but not the only one. If the writer waits for *w* of *n* replicas and the reader for *r*,
 // **safety needs *w* + *r* > *n*.**
 //

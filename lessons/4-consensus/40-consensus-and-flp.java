@@ -219,14 +219,9 @@ var held = "Both values are still possible. In how many such positions "
 predict(held, "", "about half", "nine in ten", "all but a few", "all")
 
 // %% [markdown]
-// Now play the adversary yourself. To deliver a message, click it or press its number. You lose when the configuration becomes univalent,
-// and **Back** undoes a step. Can you get back to the start in six deliveries?
-//
-// <details><summary>The game's notation</summary>
-//
-// The game shows no round numbers, since the same situation in a later round offers the same choices. If a voter is a round ahead of the
-// slowest one, its votes have a prime (′). A voter *holds* a vote that has arrived before it is needed.
-// </details>
+// Now play the adversary yourself. Each message waits below its receiver until you click it. Beside the board, your path grows through the
+// configurations, and you lose when it reaches a univalent one. Can you get back to the start in six deliveries? (The game shows no round
+// numbers, since the same situation in a later round offers the same choices.)
 
 // %% jupyter={"source_hidden": true}
 // The game

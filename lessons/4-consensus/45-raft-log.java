@@ -3,12 +3,12 @@
 //
 // **When may a leader tell a client that its write is final?**
 //
-// Such a write must survive every later crash and election. Yet after an election, Raft servers may delete entries from their disks, on
-// the word of a leader that never looks at what it is deleting.
+// Lesson 44 gave us a leader. Now a client, Ann, wants to write something. Let's first watch a write during which nothing goes wrong.
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
 import static distsys.figures.RaftLogFigures.*;
+import static distsys.figures.RaftWrites.*;
 import distsys.algo.raft.*;
 import distsys.figures.LogPicture;
 import distsys.figures.LogPicture.*;
@@ -18,12 +18,13 @@ import distsys.run.explore.State;
 lesson("45-raft-log", "0.1")
 
 // %% jupyter={"source_hidden": true}
-// Drawing: a new leader repairs the seven logs of figure 7 in the Raft paper
-thirteenEntriesVanish()
+// Drawing: one write, from Ann’s request to the followers’ commit
+oneWrite()
 
 // %% [markdown]
-// Each row is one server's log. An entry holds a client's command and the term of the leader that received it, but we show only the term.
-// Its position in the log is its *index*. Blue entries agree with the new leader's log, and amber marks the places where a log does not.
+// Each row is one server's **log**: a list of entries, each of which holds a client's command and the term of the leader that received it.
+// An entry's position is its *index*. The picture opens at the decisive moment, when the leader learns that two of the three servers have
+// entry 3. From then on, Ann's write must survive every crash and election. This lesson shows why it does, although other entries may not.
 //
 // | | |
 // |---|---|
@@ -33,20 +34,7 @@ thirteenEntriesVanish()
 // | **Assumptions** | network: loses, delays, reorders, partitions · processes: crash and restart with their disk · timing: matters only for progress |
 
 // %% [markdown]
-// ## 1 · Thirteen entries vanish
-//
-// These seven servers, from figure 7 of the Raft paper, have had a bad week. One leader after another crashed while it was copying entries,
-// and each left the logs a little more unequal. Server f, for example, led terms 2 and 3, and both times it crashed before it had copied
-// its new entries.
-//
-// Now the top server has won an election, and a client writes once. Press **Play**: every log ends up equal to the leader's, which costs f
-// eight entries and the others five. Each of them held some client's write. Yet Raft has broken no promise, because no client can have been
-// told that any of those writes had succeeded.
-//
-// So which entries may vanish, and which never do? We take two sittings: first how entries are copied, and then when they are safe.
-
-// %% [markdown]
-// ## 2 · How it works
+// ## 1 · One write
 //
 // Our servers run a key-value store, so each one's state machine is a map with `put` and `get`. When Ann writes `x = 1`, her command first
 // goes into the logs, and the maps stay as they are. Only later does a server **apply** the entry, which means that it executes the command
@@ -55,10 +43,8 @@ thirteenEntriesVanish()
 // Why wait? Because an entry can be deleted from a log, but applying it cannot be undone: a client may have seen the result. So a server
 // applies an entry only once it is **committed**, which means that no later leader can lack it.
 //
-// ### A normal write
-//
-// Entries flow only from the leader to the followers, and for as long as a server leads, it only appends to its own log. Suppose that the
-// leader has two entries when Ann's command arrives. (A follower would have redirected her to the leader.)
+// Entries flow only from the leader to the followers, and for as long as a server leads, it only appends to its own log. (A follower would
+// have redirected Ann to the leader.) Step through the picture above, and find these five steps in it.
 //
 // 1. The leader appends the command to its log, at index 3, together with its current term.
 // 2. It sends the entry to all followers, in a request called `AppendEntries`. Each saves the entry to disk, and then acknowledges it.
@@ -75,26 +61,15 @@ thirteenEntriesVanish()
 // So a write costs one round trip from the leader to the fastest majority. A slow or crashed minority does not delay it, although the
 // leader keeps retrying until those followers have every entry too.
 //
-// What if the leader, n1, crashes halfway? Click one of its messages in the picture, and crash it permanently, just before or just after it
-// sends that message. Can you make Ann's entry vanish? Can you make it survive although she gets no reply?
+// What if the leader itself crashes halfway? Before you try it, guess: can Ann's entry survive although she gets no reply?
 
-// %%
-int writeAt = 300;                                     // ms
-var single = cluster(3, Raft::new).latency(constant(ms(2))).seed(1).client("Ann", c -> {
-    c.pause(ms(writeAt));
-    c.tell(c.node(1), new Raft.Put("x", 1));           // send to n1, and never retry
-}).run(seconds(1));
-single.touch().between(ms(writeAt - 1), ms(writeAt + 9))
-        .label("AppendEntriesReply", "acknowledgement")
-        .title("What becomes of Ann’s write if the leader crashes?")
-        .check("the last leader has the entry", run -> isKept(run))
-        .measure("replies to Ann", run -> run.sent("Ok"))
+// %% jupyter={"source_hidden": true}
+// Drawing: the same write, with a crash of your choice
+oneWriteWithCrashes()
 
 // %% [markdown]
-// <details><summary>What happens</summary>
-//
-// If n1 crashes just before it sends the entry to n0, the entry vanishes; just after, it survives. Ann gets no reply in either case.
-// </details>
+// If the leader has sent even one copy, the entry can survive in the next leader's log. If it has not, the entry vanishes. Ann gets no
+// reply in either case. (Section 4 explains why the new leader does not commit the entry right away.)
 //
 // As in [lesson 13](../1-the-problem/13-rpc-and-threads.ipynb), silence does not tell Ann whether her write will take effect. She has to
 // retry, so the state machine needs a duplicate filter.
@@ -148,20 +123,33 @@ grade("45-commit", MyCommit.class)
 // Up to entry 7, the third of the five numbers in sorted order. Three servers have at least that much.
 // </details>
 //
+// ## 2 · Thirteen entries vanish
+//
+// Crashes leave logs unequal. These seven servers, from figure 7 of the Raft paper, have had a bad week, in which one leader after another
+// crashed while it was copying entries. Server f, for example, led terms 2 and 3, and both times it crashed before it had copied its new
+// entries. Now the top server has won an election. From here on, we show only each entry's term.
+
+// %% jupyter={"source_hidden": true}
+// Drawing: the seven logs of figure 7 in the Raft paper
+thirteenEntriesVanish()
+
+// %% [markdown]
+// After one more write, every log will equal the leader's, which costs f eight entries and the others five. Each of them held some client's
+// write. Yet Raft breaks no promise, because none was committed, so no client can have been told that its write had succeeded.
+//
 // ### The consistency check and log repair
 //
-// A new leader does not know what its followers have, and sending whole logs to compare them would be expensive. Take the leader and server
-// e from the first picture, with each entry shown by its term:
-//
-// | index | 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 |
-// |---|---|---|---|---|---|---|---|---|---|---|
-// | leader | 1 | 1 | 1 | 4 | 4 | **5** | **5** | **6** | **6** | **6** |
-// | e | 1 | 1 | 1 | 4 | 4 | **4** | **4** | | | |
+// A new leader does not know what its followers have, and sending whole logs to compare them would be expensive. Take server e.
 //
 // The leader starts by guessing that e has everything, so it sets e's `nextIndex`, the next entry to send, to 11. To test that guess, each
 // request names the entry just before the new ones. It says in effect, "These entries follow my entry 10, which is from term 6." A follower
 // rejects the request unless it has an entry with that index *and* that term. This is the **consistency check**.
-//
+
+// %% jupyter={"source_hidden": true}
+// Drawing: the requests that repair one follower's log
+repairs()
+
+// %% [markdown]
 // 1. Server e has no entry 10, so it rejects the request. The leader decrements `nextIndex` and tries again, one entry earlier.
 // 2. Entries 9 and 8 are missing too, and e's entries 7 and 6 are from the wrong term. At entry 5 the terms agree, so e accepts. (At worst,
 //    the leader goes back to index 0, where all logs agree.)
@@ -170,9 +158,10 @@ grade("45-commit", MyCommit.class)
 // 4. The leader records the success in `matchIndex` and `nextIndex`.
 //
 // So Raft needs no separate recovery protocol, because ordinary requests repair the logs. A follower skips entries that it already has, so
-// the leader can also simply retry when a follower crashes or a message is lost.
+// the leader can also simply retry when a follower crashes or a message is lost. Now try c or d, which accept the very first request. Their
+// extra entries stay until a new entry conflicts with them.
 //
-// <details><summary>For reference: a server's state, and a write, variable by variable</summary>
+// <details><summary>For reference: a server's state</summary>
 //
 // | state | kept by | meaning |
 // |---|---|---|
@@ -183,18 +172,6 @@ grade("45-commit", MyCommit.class)
 // | `matchIndex` | the leader, per follower | how far the follower's log is known to equal the leader's: a fact, at first 0 |
 //
 // A restarted server has forgotten its commit index. It learns it again from a leader, and applies its log again from the start.
-//
-// The leader of term 2 has two followers, a and b. Its new entry 3 changes x from 0 to 1. Follower b is slow, and plays no part.
-//
-// | what happens | on the leader | on follower a |
-// |---|---|---|
-// | before | log `1 1`, `commitIndex` 2, x = 0; for a: `nextIndex` 3, `matchIndex` 2 | log `1 1`, `commitIndex` 2, x = 0 |
-// | 1. append | log `1 1 2` | |
-// | 2. replicate | sends a the entries from `nextIndex` 3 on | log `1 1 2`, but x is still 0 |
-// | 3. a acknowledges | for a: `nextIndex` 4, `matchIndex` 3 | |
-// | 4. commit | two of three servers have entry 3: `commitIndex` 3 | |
-// | 5. apply and reply | `lastApplied` 3, **x = 1**; tells the client | |
-// | the next heartbeat | sends `leaderCommit` 3 | `commitIndex` 3, `lastApplied` 3, **x = 1** |
 //
 // </details>
 //
@@ -209,7 +186,7 @@ grade("45-commit", MyCommit.class)
 // Second, every copy comes after the same entry as the original. The consistency check sees to that, because a follower appends an entry
 // only directly after one that it shares with the sender. Deleting cannot spoil it, since a follower always deletes to the end of its log.
 // So two logs that share entry 5 also share entry 4. By the same argument they share entry 3, and so on back to the start. You can see it
-// in the first picture: to the right of its first difference, a log shares no entry with the leader's.
+// in the seven logs: to the right of its first difference, a log shares no entry with the leader's.
 //
 // The consistency check also ensures that logs have no gaps. And because no leader holds an entry from a term later than its own, terms
 // never decrease along a log: `1 3 2` cannot arise.
@@ -346,26 +323,17 @@ LogPicture sendUntilAccepted(Replica leader, Replica follower) {
 // %% [markdown]
 // ### Repair a log
 //
-// Let's run the repair that we did by hand. The leader wins term 8, appends one entry, and then sends requests to one follower until it
-// accepts. The slider chooses the follower.
+// The leader wins term 8, appends one entry, and then sends requests to one follower until it accepts. What if followers skipped the
+// consistency check? Here is the repair of server f, first without rule 3 and then with it.
 
 // %%
-String[] names = sevenNames(), logs = sevenLogs();     // as in the first picture
+String[] names = sevenNames(), logs = sevenLogs();     // as in section 2
 LogPicture repair(String follower) {
     var all = replicas(names, logs);
     all[0].campaign(8, all);
     all[0].write("x = 11");
     return sendUntilAccepted(all[0], all[List.of(names).indexOf(follower)]);
 }
-knob("follower", List.of("a", "b", "c", "d", "e", "f"), name -> repair(name)).at("e")
-
-// %% [markdown]
-// The frame shows which entry each request asks about. Watch it move left until the two logs agree. Then try c or d, which accept the very
-// first request. Their extra entries stay until a new entry conflicts with them, which is why section 1 needed a client's write.
-//
-// What if followers skipped the consistency check? Here is the repair of server f, first without rule 3 and then with it.
-
-// %%
 var consistency = ruleSwitch(3, () -> repair("f"))
         .check("the logs match", r -> r.isSound()).show(r -> outcome(r));
 consistency
@@ -432,7 +400,7 @@ grade("45-commit", MyCommit.class)
 //
 // ### Who could have won?
 //
-// Here are the seven logs of section 1 again. Would another server have had a chance?
+// Here are the seven logs of section 2 again. Would another server have had a chance?
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the seven logs
@@ -488,8 +456,6 @@ distsys.levels.Levels.named("count-the-copies")
 // - **(c)** S1 restarts and wins term 4. It copies its old entry to S3, so **three of the five servers have it**. It also appends a new
 //   entry, and crashes before sending that one.
 // - **(d)** S5 restarts and stands for election in term 5.
-//
-// <!-- reveal -->
 
 // %%
 LogPicture figure8(boolean copiesNewEntry) {
@@ -503,10 +469,12 @@ LogPicture figure8(boolean copiesNewEntry) {
     if (copiesNewEntry) s1.replicateTo(s2, s3);
     var c = rows(all);
     s5.campaign(5, s2, s3, s4); s5.replicateTo(s1, s2, s3, s4);
-    return fourSteps(List.of(a, b, c, rows(all)), copiesNewEntry,
-            s5.isLeader, s5.currentTerm);
+    return fourSteps(List.of(a, b, c, rows(all)), s5.isLeader, s5.currentTerm);
 }
-figure8(false)    // try true: S1 also copies its new entry before it crashes
+bothEndings(figure8(false), figure8(true))
+
+// %% [markdown]
+// Was your guess right?
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from that picture
@@ -524,8 +492,8 @@ reveal(stored, canVanish(figure8(false)))
 // The trouble is that voters compare only last entries, and an entry keeps its original term when it is copied. Nothing in S3's log shows
 // that its term-2 entry was delivered by the leader of term 4.
 //
-// An entry *from* term 4 would be different, because voters can see its term. Suppose that S1 also gets its new entry onto a majority
-// before it crashes. Three logs then end in term 4, and those servers refuse S5, so it cannot win. Every possible winner has the new entry
+// An entry *from* term 4 would be different, because voters can see its term. Choose "its new entry too" in the picture, so that S1 gets it
+// onto a majority before it crashes. Three logs then end in term 4, and those servers refuse S5, so it cannot win. Every possible winner has the new entry
 // and, by log matching, the old one before it. Only now is the old entry safe, and that gives us Raft's **commit rule**:
 //
 // > A leader commits an entry by counting copies only if the entry is from *its own term*. Entries from earlier terms are committed
@@ -672,7 +640,7 @@ distsys.levels.Levels.named("one-entry-each")
 // %% [markdown]
 // ### Faster repair
 //
-// Repairing all six followers of the first picture takes 19 rejections. As an optimization, a follower can report the term of its
+// Repairing all six followers of section 2 takes 19 rejections. As an optimization, a follower can report the term of its
 // conflicting entry and the index at which that term begins, or where its log ends, so that the leader skips a whole term at a time. That
 // cuts the 19 to 6. The paper's authors doubt that this is needed, because logs seldom differ by much.
 //
@@ -962,13 +930,11 @@ check(cutOff(Options.Reads.LEASE,
     assert is.rows().stream().map(Row::terms).distinct().count() == 1 && !terms.apply(is, 6).contains(2) : is;
     assert Safety.logMatching(week.run(ms(1)).nodes()) : "log matching";
     assert servers(week.run(ms(500))).get(4).log().lastIndex() == 12 : "without a write, d keeps its extra entries";
-    assert servers(single).stream().allMatch(s -> s.lastApplied() == 1) : "every server applies the write";
+    Run<?> single = threeWrites().run();
+    assert servers(single).stream().allMatch(s -> s.lastApplied() == 3) : "every server applies the write";
 
-    Event copy = single.trace().ofKind(Kind.SEND).stream().filter(e -> e.type().equals("AppendEntries") && e.payload().contains("Put"))
-            .findFirst().get();
-    assert copy.node().index() == 1 && copy.to().index() == 0 : copy;
-    Run<?> before = single.crashingBefore(copy.seq(), null), after = single.crashingAfter(copy.seq(), null);
-    assert isKept(single) && !isKept(before) && isKept(after) && before.sent("Ok") == 0 && after.sent("Ok") == 0 : "the crashes";
+    Run<?> before = leaderCrashes(false), after = leaderCrashes(true);
+    assert isKept(single) && !isKept(before) && isKept(after) && before.sent("Ok") == 2 && after.sent("Ok") == 2 : "the crashes";
 
     Function<Boolean, Map<String, Long>> rejections = hints ->
             cluster(7, () -> new Raft(Options.PAPER.withLogs(logs).withConflictHints(hints))).names(names).latency(constant(ms(2)))
@@ -980,7 +946,8 @@ check(cutOff(Options.Reads.LEASE,
     for (String f : List.of("a", "b", "c", "d", "e", "f"))
         assert repair(f).title().equals("After request %d, the log of %s equals the leader's".formatted(plain.getOrDefault(f, 0L) + 1, f))
                 : f;
-    assert repair("e").text().contains("entry 5 from term 4? accepted") && logs[5].equals("1 1 1 4 4 4 4") : repair("e").text();
+    assert repairs().text().contains("no at 6; yes at 5") && repair("e").panels()[5].caption().contains("entry 5 from term 4? Yes")
+            && logs[5].equals("1 1 1 4 4 4 4") : repair("e").text();
     assert lateRequest().isSound() && terms.apply(lateRequest().panels()[0], 1).equals(List.of(1, 2, 2)) : lateRequest().text();
     var replaced = replacedLeader();
     assert replaced[2].termAt(2) == 3 && !replaced[0].isLeader : "rule 2";

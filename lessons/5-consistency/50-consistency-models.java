@@ -9,6 +9,7 @@
 // %% tags=["setup"]
 import static distsys.Lab.*;
 import static distsys.figures.ConsistencyFigures.*;
+import static distsys.figures.RegisterBars.*;
 import distsys.algo.consistency.*;
 import distsys.algo.store.*;
 import distsys.algo.store.Customer.Habit;
@@ -65,15 +66,9 @@ sentToTheOldGate()
 // Suppose that Ann's second write is slow, and that Bob and Eve both read while it is in progress. Bob gets the old gate, and Eve the new
 // one.
 
-// %%
-var slowWrite = Story.of("""
-        Ann: write gate 12
-        Ann: write gate 31 ...
-        Bob: read gate 12
-        Eve: read gate 31
-        Ann: returns
-        """);                                        // ... means still in progress
-timeline(slowWrite, Model.LINEARIZABLE).title("Could a single copy have done this?")
+// %% jupyter={"source_hidden": true}
+// Drawing: two reads to drag, and the checker's verdict
+dragTheReads()
 
 // %% [markdown]
 // It could, and the dots show how. Each marks an instant at which its operation might have taken effect. In order of time, they say:
@@ -939,7 +934,7 @@ tested
     };
     expect.accept(staleGate(), "sequential -linearizable");
     expect.accept(Story.of("a: write g 12\na: write g 31\nb: read g 31\nb: read g 12"), "-sequential");
-    expect.accept(slowWrite, "linearizable");
+    assert dragTheReads().text().contains("write 12, read 12, write 31, read 31") : dragTheReads().text();
     expect.accept(newThenOld(), "sequential -linearizable");
     expect.accept(flags, "causal -sequential");
     for (String key : List.of("annFlag", "bobFlag")) expect.accept(flags.only(o -> o.input().toString().contains(key)), "sequential");

@@ -213,7 +213,12 @@ grade("56-versions", MyVersions.class)
 // roles change.
 
 // %%
-knob("position of the key", 0, 99, key -> ring(key)).at(7)
+List<String> replicas(int key, SortedMap<Integer, String> ring) {
+    var walk = new ArrayList<>(ring.tailMap(key).values());    // clockwise to 99,
+    walk.addAll(ring.headMap(key).values());                   // and on from 0
+    return walk.subList(0, 3);
+}
+growTheRing((key, ring) -> replicas(key, ring))
 
 // %% [markdown]
 // What have we gained? Suppose that a new server F joins at 10. Ann's walk now meets F, A and B, so one copy of her cart moves, from C to
@@ -1045,7 +1050,7 @@ real.stop();
     assert said.apply(cart).contains("wrote []") && said.apply(cart).contains("sees [book, lamp]") : said.apply(cart);
     var carts = ((Server) cart.node(B)).versions("cart").stream().map(v -> v.clock().toString()).sorted().toList();
     assert carts.equals(List.of("[A,1][B,1]", "[A,2]")) : carts;
-    assert ring(7).text().contains("A, B, C, D, E") && ring(60).text().contains("D, E, A, B, C") : "the ring";
+    assert growTheRing((key, ring) -> replicas(key, ring)).text().contains("They went only to F") : "the ring";
     assert Stream.of(book, phone, laptop, merged, lamp, tea).map(v -> "" + v.clock()).toList()
             .equals(List.of("[A,1]", "[A,2]", "[A,1][B,1]", "[A,3][B,1]", "[A,2]", "[A,3]")) : "the vectors in the text";
     assert merged.seen().toString().equals("[A,2][B,1]") && Seen.of(List.of(lamp, tea)).toString().equals("[A,3]") : "the contexts";

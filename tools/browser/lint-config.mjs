@@ -78,7 +78,7 @@ const GENERAL = [js.configs.recommended, {
 /** Wrapping a line of these scripts can change the notebooks that embed them. Never add to either list. */
 const LONG_LINES = [
   // Older than the checks (d082d9f1).
-  { files: [`${PICTURES}/{atlas,live/{drawing,reading,viewer,walk}}.js`], rules: { 'max-len': 'off' } },
+  { files: [`${PICTURES}/{atlas,live/{drawing,reading,viewer}}.js`], rules: { 'max-len': 'off' } },
   // Newer, so each is held to the length of its longest line.
   ...Object.entries({
     'live/beliefs': 149, 'live/captions': 149, 'live/labels': 153, 'live/routes': 155, 'live/story': 147, 'touch/actions': 142,

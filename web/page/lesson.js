@@ -2,7 +2,7 @@
 import { offerSlider } from './early-slider.js';
 import { element } from './element.js';
 import { codeButton } from './exercise-card.js';
-import { watch } from './live.js';
+import { wakeOnTouch, watch } from './live.js';
 import { showGuesses } from './guesses.js';
 import { finished, reading } from './standing.js';
 
@@ -40,6 +40,7 @@ function offer(output, action) {
   async function wake() {
     if (button.ariaDisabled === 'true' || output.isLive) return;
     button.ariaDisabled = 'true';
+    status.textContent = 'Starting Java…';
     if (!bar.isConnected) output.prepend(bar);
     try {
       await (await cells).wake(output, text => { status.textContent = text; });
@@ -57,6 +58,7 @@ function offer(output, action) {
   output.addEventListener('ds-engine-wanted', wake);
   if (!action || offerSlider(output, output.closest('.cell'), wake)) return;
   output.prepend(bar);
+  wakeOnTouch(output, output.closest('.cell'), wake);
   output.addEventListener('click', ({ target }) => target.closest('.ds-node, .ds-flight') && wake());
 }
 

@@ -20,6 +20,16 @@ export async function connect(output, send, cell) {
   return output.isLive = true;
 }
 
+/** A click in the picture of a run to touch calls `wake`, and its message is chosen once the run is live: see/touch/touch.js. */
+export function wakeOnTouch(output, cell, wake) {
+  if (!output.getAttribute('name').startsWith('touch-') || !output.getAttribute('action')) return;
+  output.addEventListener('ds-touched', ({ detail }) => {
+    if (output.isLive) return;
+    memoryOf(cell).touched = detail;
+    wake();
+  });
+}
+
 /** Calls `found(element)` whenever one that is not live yet is put into the page. */
 export function watch(found) {
   customElements.define('distsys-live', class extends HTMLElement {

@@ -1,11 +1,11 @@
 // Connects outputs to their notebook's kernel, over a comm: https://jupyter-client.readthedocs.io/en/stable/messaging.html#custom-messages
 import { offerSlider } from './early-slider.js';
-import { connect, watch } from './live.js';
+import { connect, wakeOnTouch, watch } from './live.js';
 
 /** As in distsys.kernel.Pictures. */
 const TARGET = 'distsys', UNKNOWN = '{"unknown":true}';
 const lines = new WeakMap();
-/** The knobs whose cells were run again because their slider was moved. */
+/** The outputs whose cells were run again because the reader touched them. */
 const beingReplaced = new WeakSet();
 let asked = 0;
 
@@ -77,6 +77,10 @@ export function connectOutputs(tracker, actions) {
       return beingReplaced.has(element) ? UNKNOWN : answer;
     };
     const hasSlider = offerSlider(element, cell.model, wake);
+    wakeOnTouch(element, cell.model, () => {
+      note(element, 'Running this cell…');
+      wake();
+    });
     // A reader may not see the cell's code, and need not wait for Java to find out that this is only a preview.
     const invite = () => note(element, action && !hasSlider && (panel.content.hasClass('distsys-reading')
       ? Object.assign(document.createElement('button'), { onclick: run, textContent: action[0].toUpperCase() + action.slice(1) })

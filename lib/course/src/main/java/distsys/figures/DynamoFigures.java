@@ -23,6 +23,8 @@ import distsys.trace.MessageText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import distsys.see.interactive.KeyRing;
+import java.util.SortedMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -118,31 +120,21 @@ public final class DynamoFigures {
         drawing.line(name, xs, ys);
     }
 
-    /** Five servers on the ring, and the preference list of a key at this position. */
-    public static Chart ring(int key) {
-        var position = new TreeMap<>(Map.of("A", 18, "B", 36, "C", 56, "D", 74, "E", 92));
-        ToIntFunction<String> walk = server -> Math.floorMod(position.get(server) - key, 100);
-        var list = position.keySet().stream().sorted(Comparator.comparingInt(walk)).toList();
-        int end = key + walk.applyAsInt(list.get(2));
-        var drawing = chart("A key at " + key + " is stored on the next three servers: "
-                        + String.join(", ", list.subList(0, 3))).withoutAxes()
-                .subtitle("0 is at the top of the ring; the whole preference list is "
-                        + String.join(", ", list));
-        stroke(drawing, "ring", 0, 1, 100, 1);
-        stroke(drawing, "walk", key, 1, key, 0.82);
-        stroke(drawing, "walk", key, 0.82, end, 0.82);
-        for (double barb : new double[] {0.75, 0.89}) {
-            stroke(drawing, "walk", end - 2.5, barb, end, 0.82);
-        }
-        for (String server : list) {
-            int at = position.get(server);
-            int rank = list.indexOf(server) + 1;
-            String role = rank <= 3 ? "replica " + rank : "substitute";
-            drawing.points("ring", new double[] {across(at, 1)}, new double[] {up(at, 1)})
-                    .label(across(at, 1.65), up(at, 1.22), server + " at " + at + ": " + role);
-        }
-        return drawing.points("walk", new double[] {across(key, 1)}, new double[] {up(key, 1)})
-                .label(across(key, 0.45), up(key, 0.6), "key at " + key);
+    /** Six servers and twelve keys, placed by a walk around the ring or by a remainder. */
+    public static KeyRing growTheRing(
+            BiFunction<Integer, SortedMap<Integer, String>, List<String>> walk) {
+        var servers = Map.of(18, "A", 36, "B", 56, "C", 74, "D", 92, "E", 10, "F");
+        var keys = List.of(0, 5, 23, 27, 31, 43, 50, 61, 68, 80, 85, 97);
+        return KeyRing.of(servers, keys, (key, present, setting) -> setting.index("placed by") == 0
+                        ? walk.apply(key, present) : byRemainder(key, present))
+                .atLeast(3).choice("placed by", "the ring", "hash % servers")
+                .title("Which copies move when a server joins or leaves?")
+                .subtitle("Each key has three copies. Click a server to add or remove it.");
+    }
+
+    private static List<String> byRemainder(int key, SortedMap<Integer, String> ring) {
+        List<String> names = ring.values().stream().sorted().toList();
+        return Stream.of(0, 1, 2).map(copy -> names.get((key + copy) % names.size())).toList();
     }
 
     /** A write to the first W of N replicas, and then a read from the last R. */

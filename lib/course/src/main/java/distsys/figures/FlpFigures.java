@@ -25,6 +25,7 @@ import distsys.see.Chart;
 import distsys.see.SpaceTime;
 import distsys.see.StateGraph;
 import distsys.see.Walk;
+import distsys.see.play.NodeCard;
 import distsys.trace.Canon;
 import distsys.trace.Event;
 import distsys.trace.Kind;
@@ -147,15 +148,19 @@ public final class FlpFigures {
         return String.join("\n", lines);
     }
 
-    /** A delivery in words. */
-    public static String step(State<? extends Ballot> s, StateSpace.Edge e) {
+    /** The vote that a delivery hands over, such as "report 0". */
+    private static String vote(State<? extends Ballot> s, StateSpace.Edge e) {
         Label label = e.label();
-        String what = s.messages().stream()
+        return s.messages().stream()
                 .filter(m -> m.to().equals(label.node()) && m.from().equals(label.from()))
                 .filter(m -> Canon.text(m.message()).equals(label.payload()))
                 .map(m -> Ballot.words(m.message(), Ballot.slowest(s.nodes())))
                 .findFirst().orElse("");
-        return label.node() + " hears " + what + " from " + label.from();
+    }
+
+    /** A delivery in words. */
+    public static String step(State<? extends Ballot> s, StateSpace.Edge e) {
+        return e.label().node() + " hears " + vote(s, e) + " from " + e.label().from();
     }
 
     /** The value that some process has decided; null if none has. */
@@ -209,9 +214,38 @@ public final class FlpFigures {
 
     /** The game in which the reader chooses what arrives next. */
     public static <N extends Ballot> Walk keepBothPossible(Configurations<N> found) {
-        return Walk.of(found.all(), s -> words(s), (s, e) -> step(s, e), found.valence())
-                .title("Keep both values possible: you choose what arrives next")
-                .subtitle("every message arrives, in the order you choose");
+        var look = new Walk.Look<N>() {
+            @Override public void card(State<N> state, int node, NodeCard card) {
+                String[] parts = state.node(node).words(Ballot.slowest(state.nodes()))
+                        .split("; holds ");
+                card.status(spelled(parts[0]), colorOf(parts[0]))
+                        .row("waits for", parts[0].startsWith("reports") ? "a report"
+                                : parts[0].startsWith("proposes") ? "a proposal" : "")
+                        .row("came early", Arrays.stream(parts).skip(1).map(FlpFigures::spelled)
+                                .toList());
+            }
+
+            @Override public String words(State<N> state, StateSpace.Edge edge) {
+                return spelled(vote(state, edge));
+            }
+
+            @Override public String color(State<N> state, StateSpace.Edge edge) {
+                return colorOf(vote(state, edge));
+            }
+        };
+        return Walk.of(found.all(), 0, s -> words(s), (s, e) -> spelled(step(s, e)),
+                        found.valence(), look)
+                .title("Your path through the configurations")
+                .subtitle("Deliver messages, but keep both values possible.");
+    }
+
+    private static String spelled(String vote) {
+        return vote.replace("′′", " (two rounds on)").replace("′", " (next round)");
+    }
+
+    /** The colours of the signs for 0-valent and 1-valent. */
+    private static String colorOf(String vote) {
+        return vote.contains("0") ? "orange" : vote.contains("1") ? "green" : "gray";
     }
 
     /** Prints how many configurations are critical, and returns the prediction's option for it. */

@@ -15,11 +15,15 @@ import distsys.figures.LogPicture.Panel;
 import distsys.figures.LogPicture.Row;
 import distsys.model.NodeId;
 import distsys.see.Shown;
+import distsys.see.blocks.Copies.Message;
+import distsys.see.blocks.Marker;
+import distsys.see.canvas.Tone;
+import distsys.see.interactive.Scenarios;
 import distsys.see.text.Log;
 import distsys.trace.Event;
+import distsys.trace.Kind;
 import distsys.trace.Operation;
 import distsys.trace.Trace;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -62,15 +66,54 @@ public final class RaftLogFigures {
         }).run(ms(500));
     }
 
-    /** A new leader repairs the seven logs. */
-    public static Shown thirteenEntriesVanish() {
-        var run = sevenRepaired();
-        Duration elected = run.spans("role").stream().filter(span -> span.is(Role.LEADER))
-                .map(span -> span.from()).findFirst().orElse(ms(0));
-        return run.logs("log").terms().asBlocks().at(elected)
-                .title("A new leader is about to delete thirteen entries")
-                .subtitle("the logs before their repair; "
-                        + "it deletes the entries marked “differs” or “extra”");
+    /** The seven logs just after the election. */
+    public static LogPicture thirteenEntriesVanish() {
+        Trace trace = sevenRepaired().trace();
+        long elected = trace.ofKind(Kind.SEND, "AppendEntries").getFirst().time();
+        return new LogPicture("A new leader is about to delete thirteen entries",
+                withoutCommits(logsAt("it will delete each entry that is marked ≠ or +", trace,
+                        elected)));
+    }
+
+    private static Panel withoutCommits(Panel panel) {
+        return new Panel(panel.caption(), panel.rows().stream().map(row ->
+                new Row(row.name(), row.terms(), row.leads(), 0, List.of(), "")).toList());
+    }
+
+    /** How the library's leader repairs each of the six other logs, up to its first success. */
+    public static Scenarios repairs() {
+        Trace trace = sevenRepaired().trace();
+        Scenarios all = Scenarios.of("follower");
+        for (String name : List.of("e", "a", "b", "c", "d", "f")) {
+            all = all.add(name, repairOf(name, trace));
+        }
+        return all.title("The leader steps back until the two logs agree")
+                .subtitle("A frame shows which entry a request asks about. "
+                        + "Press Play, and then try another follower.");
+    }
+
+    private static Row rowAt(String name, Trace trace, long nanos) {
+        return withoutCommits(logsAt("", trace, nanos)).rows().stream()
+                .filter(row -> row.name().equals(name)).findFirst().orElseThrow();
+    }
+
+    static LogPicture repairOf(String name, Trace trace) {
+        var requests = new ArrayList<Request>();
+        for (Event reply : trace.ofKind(Kind.SEND, "AppendEntriesReply")) {
+            if (!reply.from().name().equals(name)) continue;
+            var request = trace.ofKind(Kind.DELIVER, "AppendEntries").stream()
+                    .filter(e -> e.node().equals(reply.from()) && e.seq() < reply.seq()).toList()
+                    .getLast().message();
+            boolean isAccepted = reply.message().text("success").equals("true");
+            requests.add(new Request(rowAt(name, trace, reply.time() - 1),
+                    (int) request.number("prevLogIndex"), (int) request.number("prevLogTerm"),
+                    isAccepted));
+            if (!isAccepted) continue;
+            Row leader = rowAt("leader", trace, reply.time());
+            Row end = rowAt(name, trace, reply.time());
+            return repairSteps(leader, requests, end, end.terms().equals(leader.terms()));
+        }
+        throw new IllegalStateException(name + " accepts no request");
     }
 
     /** A run's servers, without its clients. */
@@ -78,11 +121,11 @@ public final class RaftLogFigures {
         return run.nodesOf(Raft.class);
     }
 
-    /** Whether the latest leader has an entry. */
+    /** Whether the latest leader has a third entry. */
     public static boolean isKept(Run<?> run) {
         return servers(run).stream().filter(server -> server.role() == Role.LEADER)
                 .max(Comparator.comparing(Raft::term))
-                .filter(leader -> leader.log().lastIndex() > 0).isPresent();
+                .filter(leader -> leader.log().lastIndex() > 2).isPresent();
     }
 
     private static Row compared(Row follower, Row leader) {
@@ -94,34 +137,49 @@ public final class RaftLogFigures {
 
     /** Two logs, with a frame around the first of the leader's entries that the follower lacks. */
     public static LogPicture bothLogs(String title, Row leader, Row follower) {
-        return new LogPicture(title, new Panel("", List.of(leader, compared(follower, leader))));
+        return new LogPicture(title, new Panel("",
+                List.of(leader.leading(), compared(follower, leader))));
     }
 
     /** Each request of a repair, and the follower's log at its end. */
     public static LogPicture repairSteps(Row leader, List<Request> requests, Row follower,
                                          boolean areEqual) {
         if (requests.isEmpty()) return bothLogs("The election failed", leader, follower);
-        var rows = new ArrayList<>(List.of(leader));
+        var panels = new ArrayList<Panel>();
+        var rejected = new ArrayList<Marker>();
         for (Request one : requests) {
-            String note = "entry %d from term %d? %s".formatted(one.prevLogIndex(),
-                    one.prevLogTerm(), one.isAccepted() ? "accepted" : "rejected");
-            rows.add(new Row("request " + rows.size(), one.found().terms(), one.prevLogIndex(),
-                    note));
+            int index = one.prevLogIndex();
+            var asked = new ArrayList<>(rejected);
+            Tone tone = one.isAccepted() ? Tone.DONE : Tone.INK;
+            if (index > 0) asked.add(Marker.around(index, one.isAccepted() ? "yes" : "no", tone));
+            panels.add(new Panel(question(one, follower.name()),
+                    List.of(leader.leading().marked(index, "nextIndex = " + (index + 1)),
+                            one.found().marked(asked, "")),
+                    new Message(leader.name(), follower.name(),
+                            "entry %d from term %d?".formatted(index, one.prevLogTerm()), false)));
+            if (index > 0) rejected.add(Marker.below(index, one.isAccepted() ? "yes" : "no", tone));
         }
-        rows.add(compared(follower, leader));
+        Row end = compared(follower, leader);
+        if (!end.isViolation()) end = end.marked(rejected, end.note());
         String title = "After request %d, the log of %s %s the leader's".formatted(requests.size(),
                 follower.name(), areEqual ? "equals" : "still differs from");
-        return new LogPicture(title, new Panel(
-                "the log of " + follower.name() + " as each request finds it, and at the end",
-                rows));
+        panels.add(new Panel(title + ".", List.of(leader.leading(), end),
+                new Message(follower.name(), leader.name(), "accepted", false)));
+        return new LogPicture(title, panels.toArray(Panel[]::new));
+    }
+
+    private static String question(Request one, String follower) {
+        String answer = one.isAccepted() ? "Yes, so it accepts the entries that follow."
+                : one.found().termAt(one.prevLogIndex()) == 0 ? "No, its log is too short."
+                : "No, its entry is from term " + one.found().termAt(one.prevLogIndex()) + ".";
+        return "Does %s have entry %d from term %d? %s".formatted(follower, one.prevLogIndex(),
+                one.prevLogTerm(), answer);
     }
 
     /** Only the end of a repair. */
     public static LogPicture outcome(LogPicture repair) {
-        List<Row> rows = repair.panels()[0].rows();
-        Row end = rows.getLast();
-        return new LogPicture(repair.title(), new Panel("",
-                List.of(rows.getFirst(), end.marked(end.framed(), end.isViolation() ? "✗" : ""))));
+        List<Row> rows = repair.panels()[repair.panels().length - 1].rows();
+        return bothLogs(repair.title(), rows.getFirst(), rows.getLast());
     }
 
     /** The seven logs. */
@@ -166,17 +224,8 @@ public final class RaftLogFigures {
         return servers.stream().map(row -> row.marked(hasEntry.test(row) ? 2 : 0, "")).toList();
     }
 
-    /** Only a leader adds an entry whose term is later than that of every entry before the step. */
-    private static String whoLed(List<Row> before, List<Row> after, int server) {
-        int latest = before.stream().flatMap(row -> row.terms().stream()).reduce(1, Math::max);
-        Row row = after.get(server);
-        int term = row.terms().getLast();
-        return row.name() + (term > latest ? " led term " + term : " added no entry");
-    }
-
     /** The logs after each of the four steps of figure 8, with a frame around S1's old entry. */
-    public static LogPicture fourSteps(List<List<Row>> steps, boolean isNewEntryCopied,
-                                       boolean s5Wins, int s5Term) {
+    public static LogPicture fourSteps(List<List<Row>> steps, boolean s5Wins, int s5Term) {
         List<Row> a = steps.get(0), b = steps.get(1), c = steps.get(2);
         int oldTerm = a.getFirst().termAt(2);
         Predicate<Row> hasOldEntry = row -> oldTerm > 0 && row.termAt(2) == oldTerm;
@@ -184,20 +233,40 @@ public final class RaftLogFigures {
         boolean isOnMajority = c.stream().filter(hasOldEntry).count() > c.size() / 2;
         for (int s = 0; s < end.size(); s++) {
             if (hasOldEntry.test(c.get(s)) && !hasOldEntry.test(end.get(s))) {
-                end.set(s, end.get(s).marked(2, isOnMajority ? "✗ overwritten" : "overwritten"));
+                end.set(s, end.get(s).marked(2, (isOnMajority ? "✗ " : "")
+                        + "term " + oldTerm + " is overwritten"));
             }
         }
         String fate = end.stream().anyMatch(Row::isViolation) ? "is overwritten anyway"
                 : "survives";
         String title = isOnMajority ? "The framed entry reaches a majority, and " + fate
                 : "S1's first new entry has not reached a majority after three steps";
-        String third = (isNewEntryCopied ? "(e) " : "(c) ") + whoLed(b, c, 0);
-        String fourth = (isNewEntryCopied ? "" : "(d) ") + (s5Wins ? "S5 wins" : "S5 loses");
-        return new LogPicture(title,
-                new Panel("(a) " + whoLed(List.of(), a, 0), framed(a, hasOldEntry)),
-                new Panel("(b) " + whoLed(a, b, 4), framed(b, hasOldEntry)),
-                new Panel(third, framed(c, hasOldEntry)),
-                new Panel(fourth + " term " + s5Term, end));
+        if (s5Wins) end.set(4, end.get(4).leading());
+        return new LogPicture(title, step("(a)", List.of(), a, 0, hasOldEntry),
+                step("(b)", a, b, 4, hasOldEntry), step("(c)", b, c, 0, hasOldEntry),
+                new Panel("(d) S5 %s term %d. %s.".formatted(s5Wins ? "wins" : "loses", s5Term,
+                        title.replace("The framed entry reaches", "S1’s entry 2 reached")), end));
+    }
+
+    /** Only a leader adds an entry whose term is later than that of every entry before the step. */
+    private static Panel step(String letter, List<Row> before, List<Row> after, int server,
+                              Predicate<Row> hasOldEntry) {
+        int latest = before.stream().flatMap(row -> row.terms().stream()).reduce(1, Math::max);
+        var rows = new ArrayList<>(framed(after, hasOldEntry));
+        Row row = rows.get(server);
+        int term = row.terms().getLast();
+        if (term > latest) rows.set(server, row.leading());
+        return new Panel("%s %s %s. The framed entry is on %d of the %d servers.".formatted(letter,
+                row.name(), term > latest ? "leads term " + term : "adds no entry",
+                after.stream().filter(hasOldEntry).count(), after.size()), rows);
+    }
+
+    /** Figure 8, without and with a copy of S1's new entry. */
+    public static Scenarios bothEndings(LogPicture without, LogPicture with) {
+        return Scenarios.of("in (c), S1 copies").add("only its old entry", without)
+                .add("its new entry too", with)
+                .title("Is an entry safe once a majority has it?")
+                .subtitle("Step through (a) to (d), and watch index 2.");
     }
 
     /** The option of the prediction that this picture of figure 8 bears out. */
@@ -222,7 +291,8 @@ public final class RaftLogFigures {
             if (!state.get("commitIndex").equals("0")) {
                 notes.add("commit index " + state.get("commitIndex"));
             }
-            rows.add(new Row(node.name(), terms.toList(), 0, notes.toString()));
+            rows.add(new Row(node.name(), terms.toList(), state.get("role").equals("LEADER"),
+                    Integer.parseInt(state.get("commitIndex")), List.of(), notes.toString()));
         }
         return new Panel(caption, rows);
     }

@@ -3,6 +3,7 @@ package distsys.see;
 import distsys.model.Copyable;
 import distsys.see.blocks.BlocksScene;
 import distsys.see.blocks.CopiesReader;
+import distsys.see.blocks.Logs;
 import distsys.see.cast.Heading;
 import distsys.see.scene.Flipbook;
 import distsys.see.story.StoryOptions;
@@ -10,7 +11,9 @@ import distsys.see.view.Template;
 import distsys.trace.Event;
 import distsys.trace.Trace;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -25,19 +28,19 @@ import java.util.stream.Stream;
  * {@code asBlocks()}.
  *
  * <ul>
- *   <li><b>A block</b> is an entry. Equal neighbours are merged if one step wrote them, or if they
- *       have the same term.
+ *   <li><b>A block</b> is an entry. One with a term has that term's number and colour, and is
+ *       dashed until it is committed. Other equal neighbours are merged if one step wrote them.
  *   <li><b>≠</b> marks an entry that differs from the leader's or, without a leader, from the
  *       commonest one. It is red if the run never has a leader to repair it.
  *   <li><b>+</b> marks an extra entry, beyond the end of the leader's log.
  *   <li><b>"gap"</b> is {@code null}, {@code ""} or {@code "·"} in the list, or a number that was
  *       {@linkplain #alignedBy skipped}.
- *   <li><b>"missing"</b> means that this copy ends early.
+ *   <li><b>"missing"</b> means that this copy ends early. Logs with terms just end.
  *   <li><b>A solid block</b> is a duplicate: separate steps stored equal entries without a term. A
  *       bracket joins the first pair.
  *   <li><b>"committed"</b> is the story's commit index, unless {@link #committed} names another
  *       field.
- *   <li><b>Grey blocks and hatching</b> mean that the node has crashed. The row shows what it last
+ *   <li><b>Hatching</b> means that the node has crashed. The row shows what it last
  *       held.
  * </ul>
  *
@@ -45,14 +48,15 @@ import java.util.stream.Stream;
  * otherwise the moment at which the copies differ most. If the entries do not fit side by side, the
  * picture shows those around the first difference, and says how many.
  */
-public final class LogBlocks extends Copyable<LogBlocks> implements Shown {
+public final class LogBlocks extends Copyable<LogBlocks> implements Logs {
 
     private final RunStory story;
     private final Trace trace;
     private final StoryOptions options;
     private String title, subtitle, source;
     private Template label, position, commit;
-    private List<String> replies = List.of(), roles = List.of();
+    private List<String> replies = List.of(), roles = List.of(), marks = List.of();
+    private Map<String, String> messages = Map.of();
     private Event still;
     private Flipbook book;
 
@@ -85,6 +89,9 @@ public final class LogBlocks extends Copyable<LogBlocks> implements Shown {
     /** Takes the still at this time since the start of the run. */
     public LogBlocks at(Duration time) { return with(b -> b.still = trace.lastBy(time.toNanos())); }
 
+    /** Takes the still just after the event with this number. */
+    public LogBlocks after(long event) { return with(b -> b.still = trace.event(event)); }
+
     /**
      * Draws only this node's log, above a row for each node that reports the entries it processes
      * with {@code log(entry)}. The rows show which entries were repeated or skipped.
@@ -107,10 +114,31 @@ public final class LogBlocks extends Copyable<LogBlocks> implements Shown {
         return with(b -> b.replies = List.copyOf(story.types(Set.of(), types)));
     }
 
+    /**
+     * Points at the entries that these fields count. A map on the leader, such as {@code matchIndex}, marks each follower's log. A
+     * field whose name begins with "next" points at the start of its entry.
+     */
+    public LogBlocks marks(String... fields) {
+        Stream.of(fields).forEach(story::known);
+        return with(b -> b.marks = List.of(fields));
+    }
+
+    /** Draws an arrow with these words whenever a message of this type changes the picture, or reaches a client. */
+    public LogBlocks message(String type, String words) {
+        story.types(Set.of(), type);
+        var more = new HashMap<>(messages);
+        more.put(type, words);
+        return with(b -> b.messages = more);
+    }
+
+    @Override public BlocksScene scene() {
+        return (BlocksScene) book().scene();
+    }
+
     private Flipbook book() {
         if (book == null) {
-            var reader = new CopiesReader(trace, options, new CopiesReader.Settings(label, position, commit, source, replies, roles));
-            BlocksScene scene = reader.scene(still);
+            var settings = new CopiesReader.Settings(label, position, commit, source, replies, roles, marks, messages);
+            BlocksScene scene = new CopiesReader(trace, options, settings).scene(still);
             book = new Flipbook(scene, BlocksScene.SHEET, Heading.of(title, subtitle, options.settings(), scene.casting));
         }
         return book;

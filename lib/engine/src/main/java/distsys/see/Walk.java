@@ -1,46 +1,59 @@
 package distsys.see;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import distsys.model.Node;
+import distsys.run.explore.Label;
 import distsys.run.explore.State;
 import distsys.run.explore.StateSpace;
+import distsys.run.explore.StateSpace.Edge;
 import distsys.run.explore.Valence;
-import distsys.see.canvas.Canvas;
-import distsys.see.canvas.PixelCanvas;
-import distsys.see.canvas.Sheet;
-import distsys.see.canvas.SvgCanvas;
-import distsys.see.graph.WalkFigure;
-import distsys.see.graph.WalkGraph;
-import distsys.see.graph.WalkGraph.Place;
-import distsys.see.graph.WalkGraph.Step;
+import distsys.see.html.Sizes;
+import distsys.see.play.Board;
+import distsys.see.play.NodeCard;
+import distsys.see.play.WalkTable;
+import distsys.see.play.WalkTable.Place;
+import distsys.see.play.WalkTable.Step;
+import distsys.see.text.Hash;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
- * A state graph to walk through by hand: the page shows one state and offers every step from it, and goes where the reader clicks or
- * keys, and back. If the last two steps lead to the same state in the other order, it says so, and takes them in that order. The graph
- * is in the page, so no kernel is needed. What can still be decided is told by shape, by colour and in words: a diamond for more than
- * one value, a circle for the first, a square for the second. Where no scripts run, the start and its steps are a picture.
+ * A state graph to walk through on a level's board. The reader delivers envelopes and fires timers,
+ * and beside the board grows their path through the graph. Each state's sign says what can still be
+ * decided: a diamond for several values, a circle for the first, and a square for another.
  *
- * <p>A digit chooses a step, and Backspace goes back. A walk has at most 4,000 states. Lesson 40 has an example.
+ * <p>The walk ends where the outcome is settled. It points out loops, and two steps that commute.
+ * It needs no kernel, and has at most 4,000 states. Its still shows the start and the first steps.
+ * Lesson 40 has an example.
  */
 public final class Walk implements Shown {
 
-    /** More states than this do not fit into an output. */
-    private static final int MOST = 4_000;
+    /** More states do not fit into an output, and more first steps not into the still. */
+    private static final int MOST = 4_000, MOST_DRAWN = 12;
 
-    private final List<Place> places;
-    private final int nodes;
+    /** How the board shows a state. {@link NodeCard#status} lists the colors. */
+    public interface Look<N extends Node<?>> {
+
+        void card(State<N> state, int node, NodeCard card);
+
+        /** The words on the envelope or the button that takes this step. */
+        String words(State<N> state, Edge step);
+
+        String color(State<N> state, Edge step);
+    }
+
+    private final WalkTable table;
     private final String title, subtitle;
 
-    private Walk(List<Place> places, int nodes, String title, String subtitle) {
-        this.places = places;
-        this.nodes = nodes;
+    private Walk(WalkTable table, String title, String subtitle) {
+        this.table = table;
         this.title = title;
         this.subtitle = subtitle;
     }
@@ -48,82 +61,130 @@ public final class Walk implements Shown {
     /**
      * A walk through a space, from its start.
      *
-     * @param words   a state in lines: one for each node, then one for each message or whatever else there is to say
-     * @param step    a step in words, given the state it is taken in
-     * @param valence what can still be decided; where that is settled the walk ends
-     * @throws IllegalArgumentException if there are more than 4,000 states to walk through, or more than one to begin in
+     * @param words   a state in lines: one for each node, and then whatever else there is to say
+     * @param step    a step in words, given the state that it is taken in
+     * @param valence what can still be decided
+     * @throws IllegalArgumentException if there are more than 4,000 states, or several starts
      */
-    public static <N extends distsys.model.Node<?>, T> Walk of(StateSpace<N> space, Function<? super State<N>, String> words,
-                                                               BiFunction<? super State<N>, StateSpace.Edge, String> step, Valence<N, T> valence) {
-        if (space.starts().size() != 1) throw new IllegalArgumentException("a run can begin in " + space.starts().size() + " states, for nodes draw in start(): say from which of them to walk, Walk.of(space, space.starts().get(0), …)");
-        return of(space, space.starts().getFirst(), words, step, valence);
+    public static <N extends Node<?>, T> Walk of(StateSpace<N> space,
+            Function<? super State<N>, String> words,
+            BiFunction<? super State<N>, Edge, String> step, Valence<N, T> valence) {
+        if (space.starts().size() == 1) {
+            return of(space, space.starts().getFirst(), words, step, valence);
+        }
+        throw new IllegalArgumentException("a run can begin in " + space.starts().size()
+                + " states, because nodes draw in start(); choose one with "
+                + "Walk.of(space, space.starts().get(0), …)");
     }
 
     /** The same from another state. */
-    public static <N extends distsys.model.Node<?>, T> Walk of(StateSpace<N> space, int start, Function<? super State<N>, String> words,
-                                                               BiFunction<? super State<N>, StateSpace.Edge, String> step, Valence<N, T> valence) {
-        return of(space, start, words, step, s -> valence.of(s), valence::isBivalent);
+    public static <N extends Node<?>, T> Walk of(StateSpace<N> space, int start,
+            Function<? super State<N>, String> words,
+            BiFunction<? super State<N>, Edge, String> step, Valence<N, T> valence) {
+        return of(space, start, words, step, valence, null);
     }
 
-    private static <N extends distsys.model.Node<?>> Walk of(StateSpace<N> space, int start, Function<? super State<N>, String> words,
-                                                             BiFunction<? super State<N>, StateSpace.Edge, String> step, java.util.function.IntFunction<Set<?>> valence, IntPredicate goOn) {
-        var numbers = new LinkedHashMap<Integer, Integer>(Map.of(start, 0));
-        var order = new ArrayList<Integer>(List.of(start));
+    /** @param look null to put the lines on the cards, and the steps' words on the envelopes */
+    public static <N extends Node<?>, T> Walk of(StateSpace<N> space, int start,
+            Function<? super State<N>, String> words,
+            BiFunction<? super State<N>, Edge, String> step, Valence<N, T> valence, Look<N> look) {
+        var numbers = new HashMap<>(Map.of(start, 0));
+        var found = new ArrayList<>(List.of(start));
         var places = new ArrayList<Place>();
-        for (int i = 0; i < order.size(); i++) {
-            int s = order.get(i);
+        List<String> names = IntStream.range(0, space.state(start).size())
+                .mapToObj(node -> space.state(start).id(node).name()).toList();
+        for (int i = 0; i < found.size(); i++) {
+            requireRoomFor(found.size());
+            int number = found.get(i);
+            State<N> state = space.state(number);
             var steps = new ArrayList<Step>();
-            for (StateSpace.Edge e : goOn.test(s) ? space.steps(s) : List.<StateSpace.Edge>of()) {
-                if (!numbers.containsKey(e.to())) {
-                    if (order.size() == MOST) throw new IllegalArgumentException("there are more than 4,000 states to walk through: too many for a page; make the system smaller");
-                    numbers.put(e.to(), order.size());
-                    order.add(e.to());
-                }
-                steps.add(new Step(step.apply(space.state(s), e), numbers.get(e.to())));
+            for (Edge edge : valence.isBivalent(number) ? space.steps(number) : List.<Edge>of()) {
+                if (numbers.putIfAbsent(edge.to(), found.size()) == null) found.add(edge.to());
+                steps.add(stepOf(state, edge, step.apply(state, edge), look,
+                        numbers.get(edge.to())));
             }
-            var open = new TreeSet<String>();
-            for (Object v : valence.apply(s)) open.add(String.valueOf(v));
-            places.add(new Place(List.of(words.apply(space.state(s)).split("\n")), List.copyOf(open), space.steps(s).isEmpty(), List.copyOf(steps)));
+            List<String> lines = words.apply(state).lines().toList();
+            String aside = look != null ? ""
+                    : String.join(" · ", lines.stream().skip(names.size()).toList());
+            places.add(new Place(lines, cards(state, names, lines, look), aside,
+                    valence.of(number).stream().map(String::valueOf).sorted().toList(), steps));
         }
-        return new Walk(List.copyOf(places), space.state(0).size(), "", "");
+        return new Walk(new WalkTable(names, places), "A state and the steps from it",
+                "Keep the outcome open.");
+    }
+
+    private static void requireRoomFor(int states) {
+        if (states <= MOST) return;
+        throw new IllegalArgumentException("there are more than 4,000 states to walk through: "
+                + "too many for a page; make the system smaller");
+    }
+
+    private static <N extends Node<?>> Step stepOf(State<N> state, Edge edge, String sentence,
+            Look<N> look, int to) {
+        Label label = edge.label();
+        int from = label.kind() == Label.Kind.DELIVER ? label.from().index() : -1;
+        return new Step(sentence, look == null ? sentence : look.words(state, edge),
+                look == null ? "blue" : look.color(state, edge), from,
+                label.node() == null ? 0 : label.node().index(), to);
+    }
+
+    private static <N extends Node<?>> List<NodeCard> cards(State<N> state, List<String> names,
+            List<String> lines, Look<N> look) {
+        return IntStream.range(0, names.size()).mapToObj(node ->
+                WalkTable.card(names.get(node), card -> {
+                    if (look != null) look.card(state, node, card);
+                    else card.row("", node < lines.size() ? lines.get(node) : "");
+                })).toList();
     }
 
     /** The task or the finding. */
     public Walk title(String words) {
-        return new Walk(places, nodes, words, subtitle);
+        return new Walk(table, words, subtitle);
     }
 
-    /** What is walked through; without it the counts. */
+    /** The line above the board. */
     public Walk subtitle(String what) {
-        return new Walk(places, nodes, title, what);
+        return new Walk(table, title, what);
     }
 
     /** How many states there are to walk through. */
     public int size() {
-        return places.size();
+        return table.places().size();
     }
 
-    WalkGraph content() {
-        return new WalkGraph(places, nodes, title, subtitle);
+    WalkTable content() {
+        return table;
+    }
+
+    private StateGraph<Integer> still() {
+        var first = new LinkedHashMap<String, Integer>();
+        table.places().getFirst().steps().stream().limit(MOST_DRAWN)
+                .forEach(step -> first.put(step.sentence(), step.to()));
+        return StateGraph.<Integer>from(0, place -> place == 0 ? first : Map.of())
+                .label(place -> String.join("\n", table.places().get(place).lines().stream()
+                        .limit(table.names().size()).toList()))
+                .valence(place -> new TreeSet<>(table.places().get(place).open()))
+                .goesOn(_ -> true).title(title).subtitle(subtitle);
+    }
+
+    private ObjectNode json() {
+        return table.json().put("title", title).put("goal", subtitle);
     }
 
     @Override public String text() {
-        return content().text();
+        return still().text().replaceFirst("data \\w+$", "data " + Hash.of(json().toString()));
     }
 
     @Override public String svg() {
-        WalkGraph walk = content();
-        var canvas = new SvgCanvas(Sheet.GRAPH);
-        int height = WalkFigure.draw(canvas, walk, true);
-        return canvas.document(0, Canvas.WIDTH, height, walk.title(), walk.description());
+        return still().svg();
     }
 
     @Override public byte[] png() {
-        return PixelCanvas.png(Sheet.GRAPH, canvas -> WalkFigure.draw(canvas, content(), true));
+        return still().png();
     }
 
     @Override public String html() {
-        return WalkFigure.html(content());
+        return Board.walk(json(), Sizes.within(still().html()));
     }
 
     @Override public String toString() {

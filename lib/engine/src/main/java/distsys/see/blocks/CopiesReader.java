@@ -3,8 +3,9 @@ package distsys.see.blocks;
 import distsys.model.NodeId;
 import distsys.see.blocks.Copies.Block;
 import distsys.see.blocks.Copies.Remark;
-import distsys.see.blocks.Copies.Row;
-import distsys.see.blocks.Copies.Status;
+import distsys.see.blocks.Row.Status;
+import distsys.see.canvas.Tone;
+import distsys.see.scene.Caption;
 import distsys.see.story.StoryOptions;
 import distsys.see.text.Fields;
 import distsys.see.text.Log;
@@ -31,8 +32,13 @@ import java.util.stream.IntStream;
 /** Replays a trace, and keeps a frame for each event that changes a log, a role or what a client knows. */
 public final class CopiesReader {
 
-    /** The settings of {@link distsys.see.LogBlocks}. Templates and {@code source} are null unless they were set. */
-    public record Settings(Template label, Template position, Template commit, String source, List<String> replies, List<String> roles) {}
+    /**
+     * The settings of {@link distsys.see.LogBlocks}. Templates and {@code source} are null unless they were set.
+     *
+     * @param messages the words for each type that is drawn
+     */
+    public record Settings(Template label, Template position, Template commit, String source, List<String> replies, List<String> roles,
+                           List<String> marks, Map<String, String> messages) {}
 
     private static final int MOST_ROWS = 50, MOST_BLOCKS = 200, MOST_FRAMES = 90;
     private static final Set<String> GAPS = Set.of("null", "\"\"", "\"·\""), LEADING = Set.of("leader", "primary");
@@ -45,6 +51,8 @@ public final class CopiesReader {
     private final Map<NodeId, Boolean> crashed = new HashMap<>();
     /** By the event in which a client's request arrived. */
     private final TreeMap<Long, Remark> requests = new TreeMap<>();
+    /** Those that send or receive a message that is drawn, but have no log. */
+    private final Set<NodeId> clients = new TreeSet<>();
     private final int[] reads = new int[MOST_BLOCKS];
     private final Set<String> components = new TreeSet<>();
     private boolean hasTerms, hasLabels;
@@ -60,20 +68,42 @@ public final class CopiesReader {
         findRows();
         var frames = new ArrayList<>(List.of(frame(story.from())));
         int key = still == null ? -1 : 0;
+        Event cause = null, framed = null;
         for (Event e : trace.events()) {
             if (e.time() > story.to()) break;
             if (e.node() == null || e.kind() == Kind.SEND && !trace.changes().containsKey(e.seq())) continue;
+            if (e.kind().runsHandler() || e.kind() == Kind.CRASH || cause == null) cause = e;
             apply(e);
             Copies now = frame(e.time()), last = frames.getLast();
+            boolean reachesClient = e == cause && clients.contains(e.node()) && words(e) != null;
             if (e.time() <= story.from()) frames.set(0, now);
-            else if (!now.rows().equals(last.rows()) || !now.remarks().equals(last.remarks())) frames.add(now);
+            else if (!now.rows().equals(last.rows()) || !now.remarks().equals(last.remarks()) || reachesClient) {
+                if (cause == framed) frames.removeLast(); // one frame for each run of a handler
+                frames.add(narrated(now, frames.getLast(), framed = cause));
+            }
             if (still != null && e.seq() <= still.seq()) key = frames.size() - 1;
         }
         if (settings.label() != null && !hasLabels && !components.isEmpty()) checkLabel();
         int stride = Math.ceilDiv(frames.size(), MOST_FRAMES), chosen = key, end = frames.size() - 1;
         List<Integer> kept = IntStream.rangeClosed(0, end).filter(i -> i % stride == 0 || i == chosen || i == end).boxed().toList();
-        return new BlocksScene(kept.stream().map(frames::get).toList(), kept.indexOf(key), hasTerms || settings.position() != null ? 1 : 0,
-                TraceDetails.clients(trace));
+        return new BlocksScene(kept.stream().map(frames::get).toList(), kept.indexOf(key), origin(), TraceDetails.clients(trace));
+    }
+
+    private int origin() {
+        return hasTerms || settings.position() != null ? 1 : 0;
+    }
+
+    /** Null unless this is the arrival of a message that is drawn. */
+    private String words(Event e) {
+        return e.kind() == Kind.DELIVER ? settings.messages().get(e.type()) : null;
+    }
+
+    private Copies narrated(Copies now, Copies before, Event cause) {
+        String node = cause.node().name(), words = words(cause);
+        List<Copies.Message> messages = words == null ? List.of() : List.of(new Copies.Message(cause.from().name(), node, words, false));
+        String arrival = words == null ? "" : "receives “" + words + "” from " + cause.from().name();
+        return new Copies(now.clock(), now.rows(), now.remarks(), messages,
+                Caption.plain(Narration.of(node, arrival, before.rows(), now.rows(), origin())));
     }
 
     private void checkLabel() {
@@ -104,7 +134,10 @@ public final class CopiesReader {
             logs.keySet().removeIf(node -> !node.name().equals(settings.source()));
             require(!logs.isEmpty(), "\"" + settings.source() + "\" has no log; choose one of " + owners);
         }
-        require(logs.size() + readers.size() <= MOST_ROWS, "at most " + MOST_ROWS + " nodes can be drawn as blocks; use a smaller cluster");
+        trace.events().stream().filter(e -> words(e) != null).forEach(e -> clients.addAll(List.of(e.from(), e.node())));
+        clients.removeIf(node -> logs.containsKey(node) || readers.containsKey(node));
+        require(logs.size() + readers.size() + clients.size() <= MOST_ROWS,
+                "at most " + MOST_ROWS + " nodes can be drawn as blocks; use a smaller cluster");
     }
 
     private void apply(Event e) {
@@ -151,10 +184,11 @@ public final class CopiesReader {
         if (words == null || words.isEmpty()) words = entry.words();
         else hasLabels = true;
         value.parts().stream().map(Value.Part::name).filter(name -> !name.isEmpty()).forEach(components::add);
-        if (entry.term() < 0) return new Block(value.text(), words, e.seq());
+        if (entry.term() < 0) return new Block(value.text(), words, words, -1, e.seq(), null);
         hasTerms = true;
         // A command may well be repeated within a term, so entries with terms all count as one write.
-        return new Block(value.text(), story.onlyTerms() ? "term " + entry.term() : entry.term() + ": " + words, 0);
+        Block plain = Block.of(entry.term(), story.onlyTerms() ? "" : words);
+        return new Block(value.text(), plain.label(), plain.words(), entry.term(), 0, null);
     }
 
     private void process(Event e) {
@@ -188,16 +222,31 @@ public final class CopiesReader {
         var rows = new ArrayList<Row>();
         NodeId leader = logs.keySet().stream().filter(n -> !crashed.getOrDefault(n, false) && LEADING.contains(role(n)))
                 .max(Comparator.comparingLong(n -> Log.index(states.get(n), story.term(), null))).orElse(null);
-        logs.forEach((node, blocks) -> rows.add(new Row(node.name(),
-                rows.size() < settings.roles().size() ? settings.roles().get(rows.size()) : role(node),
-                status(node, leader), blocks, Math.min(committed(node), blocks.size()), false)));
-        readers.forEach((node, blocks) -> rows.add(new Row(node.name(), "processed", status(node, null), blocks, 0, true)));
+        logs.forEach((node, blocks) -> rows.add(marked(node, leader, Row.replica(node.name(), blocks)
+                .as(status(node, leader), rows.size() < settings.roles().size() ? settings.roles().get(rows.size()) : role(node))
+                .committing(Math.min(committed(node), blocks.size())))));
+        readers.forEach((node, blocks) -> rows.add(new Row(node.name(), Row.Part.READER, blocks).as(status(node, null), "processed")));
+        rows.addAll(0, clients.stream().map(node -> Row.client(node.name()).as(status(node, null), "")).toList());
         var remarks = new ArrayList<>(requests.values());
         for (int i = 0; settings.source() != null && i < reads.length; i++) {
             if (reads[i] > 1) remarks.add(new Remark(i, i + 1, "harm", "processed " + (reads[i] == 2 ? "twice" : reads[i] + " times")));
-            if (reads[i] == 0 && i < rows.getFirst().committed()) remarks.add(new Remark(i, i + 1, "harm", "not processed"));
+            if (reads[i] == 0 && i < rows.get(clients.size()).committed()) remarks.add(new Remark(i, i + 1, "harm", "not processed"));
         }
-        return new Copies(trace.isExplored() ? trace.moment(time) : Times.text(time / 100_000 * 100_000), rows, remarks);
+        return new Copies(trace.isExplored() ? trace.moment(time) : Times.text(time / 100_000 * 100_000), rows, remarks,
+                List.of(), Caption.NONE);
+    }
+
+    /** Adds each mark that the node has itself, or that the leader keeps for it. */
+    private Row marked(NodeId node, NodeId leader, Row plain) {
+        Row row = plain;
+        for (String field : settings.marks()) {
+            long own = Log.index(states.get(node), field, null);
+            long index = own >= 0 || leader == null || leader.equals(node) ? own : Log.index(states.get(leader), field, node.name());
+            if (index < 0 || index > MOST_BLOCKS) continue;
+            int before = (int) Math.max(0, field.startsWith("next") ? index - origin() : index);
+            row = row.marking(Marker.after(before, field + " = " + index, own >= 0 ? Tone.INK : Tone.LEAD));
+        }
+        return row;
     }
 
     private Status status(NodeId node, NodeId leader) {

@@ -1,5 +1,5 @@
 /**
- * Draws graphs: the {@link distsys.see.graph.Graph} of a {@code StateGraph}, the {@link distsys.see.graph.WalkGraph} of a {@code Walk},
+ * Draws graphs: the {@link distsys.see.graph.Graph} of a {@code StateGraph},
  * and the {@link distsys.see.graph.Networks} of {@code Topologies}.
  */
 package distsys.see.graph;

@@ -24,7 +24,6 @@ public final class Scripts {
             "live/drawing", "live/elements");
     private static final Script DIAGRAM = new Script(() -> function(Sheet.LANES.css() + styles("player", "live"),
             withPainter("live/frames", "live/player", "live/lanes", "live/still", "live/viewer", "live/start")));
-    private static final Script WALK = new Script(() -> function(styles("walk"), "live/walk"));
     private static final Script BELIEFS = new Script(() -> function(Sheet.BELIEFS.css() + styles("panes", "player", "beliefs"),
             "live/elements", "live/panes", "live/player", "live/belief-steps", "live/beliefs"));
     private static final Script BUSY = new Script(() -> function(Sheet.BUSY.css() + styles("panes"), "live/elements", "live/panes",
@@ -156,12 +155,7 @@ public final class Scripts {
         return out.toString();
     }
 
-    /** A script element that makes the state graphs with this class live. */
-    public static String walk(String id, String word) {
-        return WALK.element(id, word, "{}");
-    }
-
-    /** The same for beliefs; {@code word} holds the pieces of the matrix after each step. */
+    /** A script element that makes the beliefs with this class live; {@code word} holds the pieces of the matrix after each step. */
     public static String beliefs(String id, String word, String options) {
         return BELIEFS.element(id, word, options);
     }

@@ -28,6 +28,8 @@ public final class Board {
     private static final Scripts.Script SCRIPT = Scripts.script(Sheet.resource("play/board.css"), "live/elements", "live/attempt",
             "play/rules", "play/words", "play/brief", "play/cards", "play/diagram", "play/tray", "play/coach", "play/sharing",
             "play/level", "play/restoring", "play/start");
+    private static final Scripts.Script WALK = Scripts.script(Sheet.resource("play/board.css") + Sheet.resource("play/walk.css"),
+            "live/elements", "play/rules", "play/words", "play/cards", "play/diagram", "play/tray", "play/path", "play/walk");
     /** In bytes, which leaves room for the text: docs/outputs.md. */
     private static final int LARGEST = 195_000;
     private static final List<String> BUDGETS = List.of("timeout", "crash", "duplicate");
@@ -51,6 +53,13 @@ public final class Board {
         throw new IllegalArgumentException("This level's table does not fit into an output of 200 KB; give its nodes fewer states.");
     }
 
+    /** The output of a walk, from its {@link WalkTable} and the HTML of its still. */
+    public static String walk(JsonNode walk, String still) {
+        String data = walk.toString(), id = "ds-" + Hash.of(data);
+        return new HtmlCard("ds-level ds-walk " + id).add("<div class=\"ds-paper\">").title(walk.get("title").asText())
+                .subtitle(walk.get("goal").asText()).add(still).add("</div>").html() + WALK.element(id, Packed.word("", data), cast(walk));
+    }
+
     /** A document of its own, which follows the browser's theme as the site's pictures do. */
     public static String page(JsonNode level) {
         return Page.document(level.get("title").asText(),
@@ -62,7 +71,7 @@ public final class Board {
         var names = new ArrayList<String>();
         table.get("names").forEach(name -> names.add(name.asText()));
         var clients = new HashSet<String>();
-        table.get("clients").forEach(name -> clients.add(name.asText()));
+        table.path("clients").forEach(name -> clients.add(name.asText()));
         Casting casting = Casting.of(names, clients, Hints.NONE);
         List<Icon> bodies = names.stream().map(casting::body).toList();
         var outlines = new TreeMap<String, List<String>>();

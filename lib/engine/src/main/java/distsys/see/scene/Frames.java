@@ -75,7 +75,8 @@ public final class Frames {
                     scene.track(width, Flipbook.PADDING).of(frames).json()));
         }
         return Json.of(List.of(sheet.scope(), canvas.definitions(), frames.indexOf(scene.keyFrame()),
-                frames.stream().map(scene::clock).toList(), frames.stream().map(scene::words).toList(), layouts)) + literals;
+                frames.stream().map(scene::clock).toList(), frames.stream().map(scene::words).toList(),
+                frames.stream().map(frame -> scene.caption(frame).text()).toList(), layouts)) + literals;
     }
 
     /**
@@ -119,8 +120,8 @@ public final class Frames {
         });
     }
 
-    /** The canvas escapes angle brackets in texts and attributes, so each one here belongs to a tag. */
-    private static List<String> topLevel(String svg) {
+    /** Splits SVG into its outermost shapes. The canvas escapes angle brackets in texts and attributes, so each belongs to a tag. */
+    public static List<String> topLevel(String svg) {
         var shapes = new ArrayList<String>();
         for (int start = 0, end = 0, depth = 0; end < svg.length(); ) {
             int open = svg.indexOf('<', end);

@@ -17,7 +17,12 @@ public interface Scene {
     /** What the frame shows, in a sentence or two, for readers who cannot see it. */
     String words(int frame);
 
-    /** The same for the still. */
+    /** What has just happened, for all readers. */
+    default Caption caption(int frame) {
+        return Caption.NONE;
+    }
+
+    /** What the still shows, in the same way as {@link #words}. */
     default String description() {
         return words(keyFrame());
     }

@@ -6,8 +6,8 @@ import distsys.see.canvas.Icon;
 import distsys.see.canvas.Palette;
 import distsys.see.canvas.Sheet;
 import distsys.see.canvas.Tone;
-import distsys.see.cast.Cast;
 import distsys.see.cast.Casting;
+import distsys.see.cast.LogEntry;
 import distsys.see.text.Fields;
 import distsys.see.text.Log;
 import distsys.see.text.Value;
@@ -124,33 +124,16 @@ final class LogCells {
         hasOpen |= !isCommitted;
         hasDiffering |= differs;
         Casting casting = of.options.cast().casting;
-        Tone ofTerm = entry.term() <= 0 || !casting.followed().isEmpty() ? Tone.REST
-                : Tone.IDENTITIES.get((int) ((entry.term() - 1) % Tone.IDENTITIES.size()));
+        Tone ofTerm = casting.followed().isEmpty() ? LogEntry.toneOf(entry.term()) : Tone.REST;
         String words = of.words(entry);
-        canvas.open("c", casting.toneIn(entry.words() + " " + words, ofTerm).key(), x, 0, Map.of());
-        canvas.rectangle(isCommitted ? "tint" : "unsafe", 0, 0, cell - 4, HEIGHT, 7);
-        int start = 7;
         List<String> values = casting.valuesIn(words);
         Icon icon = values.isEmpty() ? null : casting.thing(values.getFirst());
-        if (entry.term() >= 0) {
-            canvas.text("word", start, 19, entry.number());
-            start += SHEET.width("word", entry.number()) + 5;
-        } else if (icon != null && SHEET.width("lb", words) + 36 <= cell) {
-            Cast.icon(canvas, icon, "solid", "tint", start + 8, HEIGHT / 2, 16);
-            start += 21;
-        }
-        if (!of.options.onlyTerms() || entry.term() < 0) {
-            canvas.text("lb", start, 19, SHEET.fit("lb", words, cell - 7 - start));
-        }
+        new LogEntry(entry.term(), of.options.onlyTerms() && entry.term() >= 0 ? "" : words, icon,
+                casting.toneIn(entry.words() + " " + words, ofTerm), isCommitted)
+                .draw(canvas, x, 0, cell - 4, HEIGHT);
         // An entry that is about to be overwritten is no violation, but a committed one may be.
         Tone tone = isViolated && isCommitted ? Tone.HARM : Tone.INK;
-        if (differs && tone == Tone.HARM) {
-            canvas.open(tone);
-            canvas.rectangle("outline", 0, 0, cell - 4, HEIGHT, 7);
-            canvas.close();
-        }
-        if (differs) Cast.badge(canvas, tone, null, "≠", cell - 8, 1, 7);
-        canvas.close();
+        if (differs) LogEntry.flag(canvas, "≠", tone, x, 0, cell - 4, HEIGHT);
     }
 
     /** The leader's {@code nextIndex} of a node is {@code next}. */

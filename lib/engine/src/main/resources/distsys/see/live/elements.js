@@ -1,4 +1,4 @@
-// Makes elements of a page. Texts go in as text, never as HTML.
+// Makes elements of a page, and unpacks a picture's data. Texts go in as text, never as HTML.
 
 /** JupyterLab takes arrow keys and letters first, unless the focused element says this. */
 const OURS = {"data-lm-suppress-shortcuts": "true"};
@@ -14,3 +14,9 @@ const button = (text, does, more) => {
   b.addEventListener("click", does);
   return b;
 };
+
+/** Promises the text that Packed.java has packed, with or without a prefix. */
+function inflate(packed) {
+  const bytes = Uint8Array.from(atob(packed.split(":").at(-1)), letter => letter.charCodeAt(0));
+  return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate"))).text();
+}

@@ -4,7 +4,7 @@
 /** In milliseconds: how long playing takes, the longest that one frame stays, and the same for one with a sentence to read. */
 const DURATION = 9000, SLOWEST = 900, READING = 1300;
 
-function mount(root, {scope, definitions, key, clocks, words, layouts}) {
+function mount(root, {scope, definitions, key, clocks, words, captions, layouts}) {
   // Lanes have the player as their time axis, so whatever else a frame shows is below it.
   const [upper, lower] = [0, 1].map(() => document.createElementNS(SVG_NAMESPACE, "svg"));
   const [paintUpper, paintLower] = [upper, lower].map(painter), last = clocks.length - 1, hasLanes = Boolean(layouts[0].track.plot);
@@ -26,13 +26,13 @@ function mount(root, {scope, definitions, key, clocks, words, layouts}) {
     paintUpper([...definitions ? [definitions] : [], ...shapes.slice(0, hasLanes ? 1 : 0), ...instant,
       ...isSplit ? [] : shapes.slice(hasLanes ? 1 : 0)]);
     paintLower(isSplit ? shapes.slice(1) : []);
-    player.show(frame, hasLanes ? words[frame] : "", clocks[frame], `${clocks[frame]}: ${words[frame]}`);
+    player.show(frame, hasLanes ? words[frame] : captions[frame], clocks[frame], `${clocks[frame]}: ${words[frame]}`);
     if (!hasLanes) upper.setAttribute("aria-label", words[frame]);
   }
 
   /** With reduced motion, Play is a slide show. */
   function pace() {
-    if (hasLanes) return [isCalm() ? 2000 : Math.max(500, Math.min(READING, 4 * DURATION / last)), 1];
+    if (hasLanes || captions.some(Boolean)) return [isCalm() ? 2000 : Math.max(500, Math.min(READING, 4 * DURATION / last)), 1];
     const pause = isCalm() ? SLOWEST : Math.min(SLOWEST, DURATION / last);
     return [pause, Math.max(1, Math.round(last * pause / DURATION))];
   }

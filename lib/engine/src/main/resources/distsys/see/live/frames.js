@@ -1,12 +1,10 @@
-// Reads the drawings that Frames.java has packed, and shows them.
+// After elements.js. Reads the drawings that Frames.java has packed, and shows them.
 
 const SVG_NAMESPACE = "http://www.w3.org/2000/svg";
 
 async function unpackFrames(packed) {
-  const bytes = Uint8Array.from(atob(packed.slice(5)), c => c.charCodeAt(0));
-  const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate"));
-  const lines = (await new Response(stream).text()).split("\n");
-  const [scope, definitions, key, clocks, words, all] = JSON.parse(lines[0]);
+  const lines = (await inflate(packed)).split("\n");
+  const [scope, definitions, key, clocks, words, captions, all] = JSON.parse(lines[0]);
   let next = 1;
   const layouts = all.map(([left, width, height, least, allEdits, track]) => {
     let before = [];
@@ -23,7 +21,7 @@ async function unpackFrames(packed) {
     });
     return {left, width, height, least, frames, track};
   });
-  return {scope, definitions, key, clocks, words, layouts};
+  return {scope, definitions, key, clocks, words, captions, layouts};
 }
 
 /** The widest layout whose words can still be read in so many pixels. */

@@ -3,12 +3,6 @@
 
 const NETWORK = new Set(["drop", "cut", "heal", "fault", "calm"]), RUNS = new Set(["start", "deliver", "fire", "restart"]);
 
-/** The packed word of a trace, as text. */
-async function unpack(word) {
-  const bytes = Uint8Array.from(atob(word.slice(word.indexOf(":") + 1)), c => c.charCodeAt(0));
-  return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate"))).text();
-}
-
 const plain = s => s.startsWith('~"') ? JSON.parse(s.slice(1)) : s;
 
 /** Where the quote that opens at 1 ends. */

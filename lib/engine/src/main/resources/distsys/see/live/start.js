@@ -3,7 +3,7 @@
 const roots = [...document.querySelectorAll(".ds-trace." + id)].filter(root => !root.dataset.live);
 roots.forEach(root => { root.dataset.live = "1"; });
 if (roots.length && window.DecompressionStream && window.ResizeObserver) {
-  const packed = [unpack(word), unpack(options.faults), options.drawings && unpackFrames(options.drawings)];
+  const packed = [inflate(word), inflate(options.faults), options.drawings && unpackFrames(options.drawings)];
   Promise.all(packed).then(([text, faults, drawings]) => {
     const before = options.before.length ? options.before : text.match(/^# nodes: .*$/m)[0].slice(9).split(" ").map(() => ({}));
     const story = Story(read(text), before, options.lines, JSON.parse(faults));

@@ -296,11 +296,26 @@ function enliven(root, story, drawings, options) {
     player.go(events[(k + 1) % events.length]);
   }
   const focusMark = () => { if (tabStop) tabStop.focus({preventScroll: true}); };
+  /** Tells the page which message is nearest, in case this is a run to touch that has no engine yet: web/shared/live.js. */
+  function announceTouch({target, clientX, clientY}) {
+    const distance = ({g, l}) => {
+      const line = g?.querySelector("path");
+      if (l?.contains(target)) return 0;
+      return !line ? Infinity : Math.min(...range(41).map(i => {
+        const {x, y} = line.getPointAtLength(line.getTotalLength() * i / 40).matrixTransform(line.getScreenCTM());
+        return Math.hypot(x - clientX, y - clientY);
+      }));
+    };
+    const [arrow] = picture.drawn().flown.map(one => [one, distance(one)]).filter(([, pixels]) => pixels <= 24)
+      .sort((a, b) => a[1] - b[1])[0] ?? [];
+    const detail = arrow ? {time: story.time[arrow.s], from: story.from[arrow.s], to: story.to[arrow.s]} : null;
+    svg.dispatchEvent(new CustomEvent("ds-touched", {bubbles: true, detail}));
+  }
   svg.addEventListener("click", e => {
     stop();
-    const g = e.target.closest("g.e");
+    const g = e.target.closest("g.e"), {x, y} = pointIn(svg, e), i = picture.nearest(x, y);
+    if (svg.closest("distsys-live")) announceTouch(e);
     if (g) { choose(g); focusMark(); return; }
-    const {x, y} = pointIn(svg, e), i = picture.nearest(x, y);
     if (i >= 0) player.go(i);
     keys();
   });

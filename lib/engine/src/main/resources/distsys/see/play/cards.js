@@ -1,6 +1,7 @@
 // The nodes' cards, each with the buttons for its timers and its crash.
 
-const TERM_COLORS = ["gray", "id1", "id2", "id3"];
+/** As in LogEntry.java, where term 1 comes first. */
+const TERM_COLORS = ["green", "id1", "id2", "id3", "violet", "orange", "blue", "gray"];
 
 /** By node, the words on all buttons that it can ever have, so that its card keeps its size. */
 function buttonWords(table) {

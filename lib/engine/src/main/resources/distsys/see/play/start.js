@@ -2,8 +2,7 @@
 
 async function start(root) {
   root.dataset.live = "1";
-  const bytes = Uint8Array.from(atob(word), letter => letter.charCodeAt(0));
-  const board = new Board(await new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate"))).json());
+  const board = new Board(JSON.parse(await inflate(word)));
   root.append(make("style", {}, CSS), board.element);
   board.draw([]);
   board.sharing.followLink();

@@ -89,6 +89,13 @@ name.addEventListener("input", () => {
   listBranches();
 });
 
+/** The reader may have clicked a message in the ordinary diagram, to start the engine: web/shared/live.js. */
+function chooseTouched() {
+  const {story, messages} = first, {time, from, to} = memory.touched ?? {};
+  const message = [...messages.values()].find(({send}) => story.time[send] === time && story.from[send] === from && story.to[send] === to);
+  if (message) actions.choose({message});
+}
+
 function open() {
   const card = make("div", {"class": "ds-touch tex2jax_ignore mathjax_ignore"},
     ...hello.title ? [make("p", {"class": "ds-title"}, hello.title)] : [], make("div", {"class": "ds-top"}, summary, undo, restart),
@@ -97,6 +104,8 @@ function open() {
   const before = tree.now;
   show(0);
   if (before) go(before);
+  else chooseTouched();
+  delete memory.touched;
 }
 
 host.steps = () => path(shown).map(({change, words}) => [change, words]);
