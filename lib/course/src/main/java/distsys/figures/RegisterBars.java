@@ -49,7 +49,7 @@ public final class RegisterBars {
     public static TimeBars dragTheReads() {
         return TimeBars.of(List.of("Ann", "Bob", "Eve", COPY), LENGTH, RegisterBars::outcome)
                 .handle("Bob’s read", 5, 16, 7).handle("Eve’s read", 5, 16, 13)
-                .choice("Bob gets", "12", "31").choice("Eve gets", "31", "12")
+                .choice("Bob gets", "12", "31").choice("Eve gets", List.of("12", "31"), "31")
                 .title("Could a single copy have done this?")
                 .subtitle("A bar lasts from call to return. Drag the two reads, "
                         + "or change what they return.");

@@ -41,7 +41,7 @@ public final class SiteLoads {
                                 setting.choice(CACHE).equals("on")),
                         design -> measure(site, design))))
                 .tier(READERS, 1, 4, 4).tier(UPLOADERS, 0, 2, 1)
-                .choice(RATE, "500", "700", "100").choice(CACHE, "off", "on")
+                .choice(RATE, List.of("100", "500", "700"), "500").choice(CACHE, "off", "on")
                 .title("Which disk holds the site back?")
                 .subtitle("A bar is the work that a disk is given. Add and remove machines.");
     }

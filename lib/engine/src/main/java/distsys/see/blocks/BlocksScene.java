@@ -16,6 +16,7 @@ import distsys.see.canvas.Tone;
 import distsys.see.cast.Cast;
 import distsys.see.cast.Casting;
 import distsys.see.cast.Hints;
+import distsys.see.html.Sizes;
 import distsys.see.scene.Caption;
 import distsys.see.scene.Scene;
 import java.util.Comparator;
@@ -155,9 +156,9 @@ public final class BlocksScene implements Scene {
             remark(painter, remark, y, lines);
         }
         y += hasRemarks ? 12 + lines * LINE : 0;
-        List<String> footer = SHEET.wrap("axis", footer(frame, shown), layout.right() - Canvas.MARGIN, 2).lines().toList();
+        List<String> footer = SHEET.wrap("axis", footer(frame, shown), layout.right() - Canvas.MARGIN, 3).lines().toList();
         for (int i = 0; i < footer.size(); i++) canvas.text("axis", Canvas.MARGIN, y + (i + 1) * LINE - 4, footer.get(i));
-        return y + (layout.isNarrow() ? 2 : 1) * LINE;
+        return y + (layout.isNarrow() ? 3 : width < Sizes.WIDE ? 2 : 1) * LINE;
     }
 
     private String spoken(List<Marker> markers) {
@@ -172,11 +173,14 @@ public final class BlocksScene implements Scene {
         if (!now.clock().isEmpty()) parts.add(now.clock());
         if (shown < length) parts.add(shown + " of " + length + " entries");
         if (hasTerms) parts.add("number and colour: the term");
-        if (hasTerms && knowsCommit) parts.add("dashed: not yet known to be committed");
+        if (hasTerms && knowsCommit) parts.add("dashed: not yet committed");
         if (marked(frame).anyMatch(p -> p.mark() == Mark.DIFFERENT)) {
             parts.add("≠ differs from " + (hasLeader(now) ? "the leader" : "another copy"));
         }
-        if (marked(frame).anyMatch(p -> p.mark() == Mark.EXTRA)) parts.add("+ extra");
+        if (marked(frame).anyMatch(p -> p.mark() == Mark.EXTRA)) parts.add("+ beyond the leader’s log");
+        if (now.rows().stream().flatMap(row -> row.markers().stream()).anyMatch(marker -> marker.tone() == Tone.LEAD)) {
+            parts.add("blue pointers: what the leader knows");
+        }
         return parts.toString();
     }
 

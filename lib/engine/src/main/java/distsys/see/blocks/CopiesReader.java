@@ -242,7 +242,7 @@ public final class CopiesReader {
         for (String field : settings.marks()) {
             long own = Log.index(states.get(node), field, null);
             long index = own >= 0 || leader == null || leader.equals(node) ? own : Log.index(states.get(leader), field, node.name());
-            if (index < 0 || index > MOST_BLOCKS) continue;
+            if (index <= 0 || index > MOST_BLOCKS) continue;
             int before = (int) Math.max(0, field.startsWith("next") ? index - origin() : index);
             row = row.marking(Marker.after(before, field + " = " + index, own >= 0 ? Tone.INK : Tone.LEAD));
         }

@@ -24,10 +24,15 @@ public abstract class Adjustable<P extends Adjustable<P, O>, O> extends Interact
 
     /** Adds a row of options above the picture, of which the first is chosen at the start. */
     public P choice(String name, String... options) {
-        if (options.length < 2) {
-            throw new IllegalArgumentException("The choice “" + name + "” needs two options.");
+        return choice(name, List.of(options), options.length == 0 ? "" : options[0]);
+    }
+
+    /** The same, but this option is chosen at the start. */
+    public P choice(String name, List<String> options, String start) {
+        if (!options.contains(start)) {
+            throw new IllegalArgumentException("“" + start + "” is not among " + options + ".");
         }
-        var added = appended(choices, new Dial(name, List.of(options), 0, 0));
+        var added = appended(choices, new Dial(name, options, 0, options.indexOf(start)));
         return with(copy -> ((Adjustable<P, O>) copy).choices = added);
     }
 

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -51,6 +52,7 @@ public final class KeyRing extends Adjustable<KeyRing, KeyRing.Change> {
     private final Placement placement;
     private List<String> absent = List.of();
     private int fewest = 1;
+    private Function<Setting, String> rule = _ -> "hashes 0 to 99, clockwise from the top";
 
     private KeyRing(SortedMap<Integer, String> servers, List<Integer> keys, Placement placement) {
         this.servers = servers;
@@ -78,6 +80,11 @@ public final class KeyRing extends Adjustable<KeyRing, KeyRing.Change> {
     /** The reader cannot remove a server if only so many are left. */
     public KeyRing atLeast(int count) {
         return with(copy -> copy.fewest = count);
+    }
+
+    /** The few words inside the ring, which say how keys are placed. */
+    public KeyRing rule(Function<Setting, String> words) {
+        return with(copy -> copy.rule = words);
     }
 
     private static String dialOf(String server) {
@@ -151,7 +158,7 @@ public final class KeyRing extends Adjustable<KeyRing, KeyRing.Change> {
         int right = Sizes.right(width);
         var centre = new Point(isNarrow ? (Canvas.MARGIN + right) / 2 : Canvas.MARGIN + RING / 2,
                 top + RING / 2);
-        drawRing(canvas, centre, change);
+        drawRing(canvas, centre, change, rule.apply(setting));
         servers.forEach((position, name) -> {
             Point at = onRing(centre, position, RADIUS);
             drawServer(canvas, at, name, isPresent(setting, name), name.equals(change.server()));
@@ -168,10 +175,13 @@ public final class KeyRing extends Adjustable<KeyRing, KeyRing.Change> {
                 centre.y() - (int) Math.round(radius * StrictMath.cos(angle)));
     }
 
-    private void drawRing(Canvas canvas, Point centre, Change change) {
+    private void drawRing(Canvas canvas, Point centre, Change change, String words) {
         canvas.circle("ring", centre.x(), centre.y(), RADIUS);
-        canvas.text("axis-mid", centre.x(), centre.y() - 4, "hashes 0 to 99,");
-        canvas.text("axis-mid", centre.x(), centre.y() + 12, "clockwise from the top");
+        List<String> lines = States.SHEET.wrap("axis", words, RADIUS + 10, 5).lines().toList();
+        for (int i = 0; i < lines.size(); i++) {
+            canvas.text("axis-mid", centre.x(), centre.y() + 12 - 8 * lines.size() + 16 * i,
+                    lines.get(i));
+        }
         for (int key = 0; key < keys.size(); key++) {
             boolean hasMoved = !change.receivers(key).isEmpty();
             Point dot = onRing(centre, keys.get(key), RADIUS);
