@@ -143,8 +143,6 @@ predict(question, "", "after 200 ms", "after a second", "after an hour",
 // Let's time 10,000 *round trips* to a live node, from request to response. Each one that outlasts the timeout is a false alarm. We try two
 // networks. On the first, no message takes over 50 ms. On the second, half take under 10 ms, but one in a hundred takes over half a second,
 // and there is no upper limit.
-//
-// <!-- reveal -->
 
 // %%
 double[] bounded = roundTrips(uniform(ms(1), ms(50)));
@@ -221,6 +219,9 @@ grade("14-detector", MyDetector.class)
 var question2 = "The timeout is raised from 150 to 180 ms. "
         + "How many false alarms does that avoid?";
 predict(question2, "", "hardly any", "about half", "nine in ten")
+
+// %% [markdown]
+// Here are 50 runs, each judged with every timeout.
 
 // %%
 var delay = exponential(ms(5), ms(8));     // 5 ms plus a random 8 ms on average

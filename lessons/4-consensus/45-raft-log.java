@@ -150,12 +150,10 @@ thirteenEntriesVanish()
 repairs()
 
 // %% [markdown]
-// 1. Server e has no entry 10, so it rejects the request. The leader decrements `nextIndex` and tries again, one entry earlier.
-// 2. Entries 9 and 8 are missing too, and e's entries 7 and 6 are from the wrong term. At entry 5 the terms agree, so e accepts. (At worst,
-//    the leader goes back to index 0, where all logs agree.)
-// 3. That request carries the leader's entries from 6 on. The first of them **conflicts** with an entry of e: it has the same index, but a
-//    different term. So e deletes its own entry *and all that follow*, and appends the leader's.
-// 4. The leader records the success in `matchIndex` and `nextIndex`.
+// After each rejection, the leader decrements `nextIndex` and tries again, one entry earlier. At entry 5 the terms agree, so e accepts. (At
+// worst, the leader goes back to index 0, where all logs agree.) That request carries the leader's entries from 6 on. The first of them
+// **conflicts** with an entry of e: it has the same index, but a different term. So e deletes its own entry *and all that follow*, and
+// appends the leader's.
 //
 // So Raft needs no separate recovery protocol, because ordinary requests repair the logs. A follower skips entries that it already has, so
 // the leader can also simply retry when a follower crashes or a message is lost. Now try c or d, which accept the very first request. Their
@@ -308,18 +306,6 @@ Row row(Replica r) {
 }
 List<Row> rows(Replica[] all) { return Stream.of(all).map(r -> row(r)).toList(); }
 
-LogPicture sendUntilAccepted(Replica leader, Replica follower) {
-    var requests = new ArrayList<Request>();
-    for (boolean done = false; leader.isLeader && !done; ) {
-        var m = leader.requestFor(follower);
-        Row found = row(follower);
-        done = leader.sendTo(follower);
-        requests.add(new Request(found, m.prevLogIndex(), m.prevLogTerm(), done));
-    }
-    boolean areEqual = follower.log.equals(leader.log);
-    return repairSteps(row(leader), requests, row(follower), areEqual);
-}
-
 // %% [markdown]
 // ### Repair a log
 //
@@ -328,45 +314,25 @@ LogPicture sendUntilAccepted(Replica leader, Replica follower) {
 
 // %%
 String[] names = sevenNames(), logs = sevenLogs();     // as in section 2
-LogPicture repair(String follower) {
+LogPicture repair(int follower) {
     var all = replicas(names, logs);
     all[0].campaign(8, all);
     all[0].write("x = 11");
-    return sendUntilAccepted(all[0], all[List.of(names).indexOf(follower)]);
+    all[0].replicateTo(all[follower]);
+    return bothLogs("After the repair", row(all[0]), row(all[follower]));
 }
-var consistency = ruleSwitch(3, () -> repair("f"))
-        .check("the logs match", r -> r.isSound()).show(r -> outcome(r));
+var consistency = ruleSwitch(3, () -> repair(6))       // f; try 5 for e
+        .check("the logs match", r -> r.isSound());
 consistency
 
 // %% [markdown]
 // Without the rule, f accepts the first request, because it has *some* entry 10. Both logs now end in the same entry, but they differ from
 // index 4 to 10, so log matching is broken. The leader believes that f has its whole log, and f would apply seven wrong commands.
 //
-// ### Late requests
-//
-// Why does rule 4 bother to keep entries that match? It would be simpler to delete everything after `prevLogIndex`, and append what the
-// request carries. But suppose that a request is delayed, and a newer, longer one overtakes it.
-
-// %%
-LogPicture lateRequest() {
-    var all = serversWithOneEntry("S1", "S2", "S3");
-    Replica s1 = all[0], s2 = all[1];
-    s1.campaign(2, s2);
-    s1.write("x = 1");
-    var delayed = s1.requestFor(s2);           // carries entry 2, and is held up
-    s1.write("x = 2");
-    s1.replicateTo(s2);                        // S2 acknowledges entries 2 and 3
-    s2.accept(delayed);
-    return bothLogs("After the late request", row(s1), row(s2));
-}
-ruleSwitch(4, () -> lateRequest()).check("S2 keeps its entries", r -> r.isSound())
-
-// %% [markdown]
-// Without rule 4, the late request cuts off entry 3. But S2 has acknowledged that entry, so the leader may already have committed it. That
-// is why a follower deletes only on a conflict.
-//
-// A request can be outdated in another way too. A leader that has been replaced without knowing it keeps sending entries, and they may
-// conflict with its successor's committed ones. That is why `accept` begins by rejecting any request from an earlier term.
+// The other two rules deal with outdated requests. If a delayed, shorter request arrives after a newer one, it must not cut off entries
+// that the follower has already acknowledged. That is why a follower [deletes only on a conflict](#Late-requests). And a leader that has
+// been replaced without knowing it keeps sending entries, which may conflict with its successor's committed ones. That is why `accept`
+// begins by rejecting any request from an earlier term.
 
 // %% [markdown]
 // ### Stage 2: the follower
@@ -643,6 +609,29 @@ distsys.levels.Levels.named("one-entry-each")
 // Repairing all six followers of section 2 takes 19 rejections. As an optimization, a follower can report the term of its
 // conflicting entry and the index at which that term begins, or where its log ends, so that the leader skips a whole term at a time. That
 // cuts the 19 to 6. The paper's authors doubt that this is needed, because logs seldom differ by much.
+//
+// ### Late requests
+//
+// Why does rule 4 bother to keep entries that match? It would be simpler to delete everything after `prevLogIndex`, and append what the
+// request carries. But suppose that a request is delayed, and a newer, longer one overtakes it.
+
+// %%
+LogPicture lateRequest() {
+    var all = serversWithOneEntry("S1", "S2", "S3");
+    Replica s1 = all[0], s2 = all[1];
+    s1.campaign(2, s2);
+    s1.write("x = 1");
+    var delayed = s1.requestFor(s2);           // carries entry 2, and is held up
+    s1.write("x = 2");
+    s1.replicateTo(s2);                        // S2 acknowledges entries 2 and 3
+    s2.accept(delayed);
+    return bothLogs("After the late request", row(s1), row(s2));
+}
+ruleSwitch(4, () -> lateRequest()).check("S2 keeps its entries", r -> r.isSound())
+
+// %% [markdown]
+// Without rule 4, the late request cuts off entry 3. But S2 has acknowledged that entry, so the leader may already have committed it. That
+// is why a follower deletes only on a conflict.
 //
 // ### A request from a replaced leader
 //
@@ -943,11 +932,12 @@ check(cutOff(Options.Reads.LEASE,
     Map<String, Long> plain = rejections.apply(false), hinted = rejections.apply(true);
     assert plain.equals(Map.of("a", 1L, "b", 6L, "e", 5L, "f", 7L)) : plain;
     assert hinted.equals(Map.of("a", 1L, "b", 1L, "e", 2L, "f", 2L)) : hinted;
-    for (String f : List.of("a", "b", "c", "d", "e", "f"))
-        assert repair(f).title().equals("After request %d, the log of %s equals the leader's".formatted(plain.getOrDefault(f, 0L) + 1, f))
-                : f;
-    assert repairs().text().contains("no at 6; yes at 5") && repair("e").panels()[5].caption().contains("entry 5 from term 4? Yes")
-            && logs[5].equals("1 1 1 4 4 4 4") : repair("e").text();
+    for (int s = 1; s < names.length; s++) {
+        assert repair(s).isSound() : names[s];
+        String title = repairOf(names[s], repaired.trace()).title();
+        assert title.startsWith("After request " + (plain.getOrDefault(names[s], 0L) + 1) + ",") : title;
+    }
+    assert repairs().text().contains("no at 6; yes at 5") && logs[5].equals("1 1 1 4 4 4 4") : repairs().text();
     assert lateRequest().isSound() && terms.apply(lateRequest().panels()[0], 1).equals(List.of(1, 2, 2)) : lateRequest().text();
     var replaced = replacedLeader();
     assert replaced[2].termAt(2) == 3 && !replaced[0].isLeader : "rule 2";
@@ -997,7 +987,7 @@ assert replacedLeader()[1].termAt(2) == 3 && replacedLeader()[2].termAt(2) == 2;
     var all = replicas(names, logs);
     all[0].campaign(8, all);
     all[0].write("x = 11");
-    assert sendUntilAccepted(all[0], all[6]).title().equals("After request 1, the log of f still differs from the leader's");
+    assert all[0].sendTo(all[6]) && !repair(6).isSound() : "f accepts the first request";
     assert IntStream.rangeClosed(1, 11).allMatch(i -> (all[6].termAt(i) != all[0].termAt(i)) == (i >= 4 && i <= 10));
     assert all[0].matchIndex.get("f") == 11;
 }

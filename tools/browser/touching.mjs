@@ -31,6 +31,11 @@ export async function clickMessage(card, pattern) {
   await card.page().mouse.click(...point);
 }
 
+/** Clicks the first label that begins with these words, in a diagram that has no engine yet. */
+export async function clickLabel(card, words) {
+  await card.locator('.ds-live-picture g.l', { hasText: new RegExp(`^${words}`) }).first().click({ force: true });
+}
+
 /** For the site's notebook, which drops a cell that is run before it has a kernel, as JupyterLab does: see jupyterlab.mjs. */
 export const hasKernel = (page) => page
   .waitForFunction(() => Boolean(window.jupyterapp?.shell.currentWidget?.sessionContext?.session?.kernel));

@@ -38,24 +38,23 @@ test('every picture is drawn, and every widget goes live', async ({ page }) => {
   await expect(page.locator('.ds-trace:not(:has(svg))')).toHaveCount(0);
 });
 
-test('a state graph is walked by keyboard, and steps at different nodes commute', async ({ page }) => {
-  const walk = page.locator('.ds-walk'), steps = walk.locator('.dw-steps button'), other = walk.locator('.dw-other');
-  await steps.first().focus();
-  for (const digit of '123') await page.keyboard.press(digit);
-  await expect(walk.locator('.dw-count')).toHaveText('3 steps');
-  await expect(walk.locator('.dw-now')).toContainText(/can still be decided|settled/);
-  await page.keyboard.press('Backspace');
-  await expect(walk.locator('.dw-count')).toHaveText('2 steps');
+test('a walk finds its loop, and steps at different nodes commute', async ({ page }) => {
+  const walk = page.locator('.ds-walk'), said = walk.locator('.lv-said'), cards = walk.locator('.lv-cards');
+  const deliver = (vote, from, to) => walk.getByRole('button', { name: new RegExp(`“${vote}.*” from ${from} to ${to}`) }).first().click();
+  await deliver('report', 'B', 'A');
+  await expect(said).not.toContainText('commute');
+  await deliver('report', 'A', 'B');
+  const state = await cards.textContent();
+  await said.getByRole('button', { name: 'Take them in the other order' }).click();
+  await expect(said).toContainText('A hears report 1 from B');
+  await expect(cards).toHaveText(state);
 
-  await walk.getByRole('button', { name: 'Start again' }).click();
-  await expect(walk.locator('.dw-trail')).toBeHidden();
-  await steps.filter({ hasText: /^A / }).first().click();
-  await expect(other).toBeEmpty();
-  await steps.filter({ hasText: /^B / }).first().click();
-  await expect(other).toContainText('commute');
-  const state = await walk.locator('.dw-nodes').textContent();
-  await other.getByRole('button').click();
-  await expect(walk.locator('.dw-now')).toContainText('After “A ');
-  await expect(walk.locator('.dw-nodes')).toHaveText(state);
+  await deliver('proposal', 'B', 'A');
+  await deliver('proposal', 'A', 'C');
+  await deliver('report 1', 'B', 'C');
+  await deliver('proposal', 'C', 'B');
+  await expect(said).toContainText('this loop can repeat forever');
   await expectAccessible(walk);
+  await walk.getByRole('button', { name: 'Reset' }).click();
+  await expect(walk.locator('.lv-budgets')).toHaveText('0 steps');
 });

@@ -1,7 +1,7 @@
 // Outputs that ask the installed kernel, from end to end.
 import { cardOf, notebook, useOutputs } from '../comm.mjs';
 import { expect, test } from '../fixtures.mjs';
-import { choose, press } from '../touching.mjs';
+import { choose, clickLabel, press } from '../touching.mjs';
 
 test('outputs reach the kernel, and say what to do once it has forgotten them',
   { tag: '@full' }, async ({ page, lab }) => {
@@ -37,5 +37,10 @@ test('outputs reach the kernel, and say what to do once it has forgotten them',
     await slider.press('Home');
     await expect(knob).toContainText('ArithmeticException');
     await expect(page.locator('.jp-Cell', { has: page.locator('.ds-knob') }).locator('.jp-InputPrompt')).toHaveText('[1]:');
+  });
+
+  await test.step('a click on a saved message runs its cell, and chooses the message', async () => {
+    await clickLabel(card, '');
+    await expect(card.locator('.ds-actions option:checked')).toContainText('img');
   });
 });

@@ -1,6 +1,6 @@
 // Outputs that ask the worker of a lesson's page, from end to end.
 import { expect, expectAccessible, test } from '../fixtures.mjs';
-import { clickMessage, press, reach, savingData, says } from '../touching.mjs';
+import { clickLabel, clickMessage, press, reach, savingData, says } from '../touching.mjs';
 
 test.use({ viewport: { width: 320, height: 700 } });
 
@@ -12,8 +12,9 @@ test('on a phone, a reader touches a run and turns a knob without opening a note
   await page.goto(`${site}notebooks/4-consensus/41-commit-protocols.html`);
   await page.locator('details.result').evaluateAll((folds) => folds.forEach((fold) => { fold.open = true; }));
   await reach(card);
-  await press(card, 'Change this run');
+  await clickLabel(card, 'Vote');
   await says(card, '✓ Holds');
+  await expect(card.locator('.ds-actions option:checked')).toContainText('Vote');
   await clickMessage(card, /^Decision.* to bankB/);
   await press(card, 'Lose it');
   await says(card, '✗ Violated');

@@ -137,6 +137,7 @@ final class BrowserPages {
                 cluster(4, Job::new).run().busy().naming("Finished", HOSTILE).markSlowest().title(HOSTILE).html());
         distsys.see.StoryPages.write(folder);
         distsys.see.BeliefsPages.write(folder);
+        distsys.see.interactive.InteractivePages.write(folder);
         distsys.see.view.ViewPages.write(folder);
         distsys.see.view.DebuggerPages.write(folder);
         distsys.workbench.WorkloadPage.write(folder, HOSTILE);

@@ -158,6 +158,11 @@ public final class FlpFigures {
                 .findFirst().orElse("");
     }
 
+    /** The words on its envelope. */
+    public static String envelope(State<? extends Ballot> s, StateSpace.Edge e) {
+        return spelled(vote(s, e));
+    }
+
     /** A delivery in words. */
     public static String step(State<? extends Ballot> s, StateSpace.Edge e) {
         return e.label().node() + " hears " + vote(s, e) + " from " + e.label().from();
@@ -219,14 +224,13 @@ public final class FlpFigures {
                 String[] parts = state.node(node).words(Ballot.slowest(state.nodes()))
                         .split("; holds ");
                 card.status(spelled(parts[0]), colorOf(parts[0]))
-                        .row("waits for", parts[0].startsWith("reports") ? "a report"
-                                : parts[0].startsWith("proposes") ? "a proposal" : "")
-                        .row("came early", Arrays.stream(parts).skip(1).map(FlpFigures::spelled)
+                        .row("next", nextStep(parts[0]))
+                        .row("kept for later", Arrays.stream(parts).skip(1).map(FlpFigures::spelled)
                                 .toList());
             }
 
             @Override public String words(State<N> state, StateSpace.Edge edge) {
-                return spelled(vote(state, edge));
+                return envelope(state, edge);
             }
 
             @Override public String color(State<N> state, StateSpace.Edge edge) {
@@ -236,7 +240,16 @@ public final class FlpFigures {
         return Walk.of(found.all(), 0, s -> words(s), (s, e) -> spelled(step(s, e)),
                         found.valence(), look)
                 .title("Your path through the configurations")
-                .subtitle("Deliver messages, but keep both values possible.");
+                .subtitle("Prevent a decision: deliver messages until your path loops.");
+    }
+
+    /** What a voter in this state does with the next vote that it hears. */
+    private static String nextStep(String state) {
+        String value = state.replaceAll("\\D", "");
+        if (state.startsWith("reports")) return "proposes " + value + " if it hears " + value;
+        if (!state.startsWith("proposes")) return "";
+        return value.isEmpty() ? "adopts any value proposed"
+                : "decides " + value + " if it hears " + value;
     }
 
     private static String spelled(String vote) {

@@ -39,7 +39,7 @@ public final class QuorumGroups {
                         pick -> outcome(pick, store))
                 .choice(SIZE, "3 of 5", "2 of 5")
                 .title("Can the reader miss a write that is complete?")
-                .subtitle("The writer changes 0 to 42, and then the reader asks. "
+                .subtitle("The writer changes 0 to 42 (version 1), and then the reader asks. "
                         + "Tick the replicas that each of them reaches.");
     }
 
@@ -68,7 +68,8 @@ public final class QuorumGroups {
         return new Outcome(caption(pick, isDone, result),
                 isDone ? "has written 42" : waits(pick.first(), quorum), read,
                 IntStream.range(0, REPLICAS.size())
-                        .mapToObj(replica -> "has " + field(run, replica, "value")).toList());
+                        .mapToObj(replica -> "%s (v%s)".formatted(field(run, replica, "value"),
+                                field(run, replica, "version"))).toList());
     }
 
     private static String waits(List<Integer> group, int quorum) {
@@ -93,6 +94,7 @@ public final class QuorumGroups {
         String overlap = shared == 0 ? "The groups share no replica."
                 : "The groups share " + shared + (shared == 1 ? " replica" : " replicas")
                         + ", and the newest version wins.";
+        if (shared > 0 && pick.setting().index(SIZE) == 1) overlap += " Can you pull them apart?";
         return result.equals("42") ? Caption.good("The reader gets 42.", overlap)
                 : Caption.bad("A stale read: the reader gets " + result + ".", overlap);
     }

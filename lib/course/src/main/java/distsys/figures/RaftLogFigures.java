@@ -38,7 +38,7 @@ public final class RaftLogFigures {
     private RaftLogFigures() {}
 
     /** One request of a repair, the follower's log as the request finds it, and the reply. */
-    public record Request(Row found, int prevLogIndex, int prevLogTerm, boolean isAccepted) {}
+    private record Request(Row found, int prevLogIndex, int prevLogTerm, boolean isAccepted) {}
 
     /** The servers of figure 7 in the Raft paper. */
     public static String[] sevenNames() {
@@ -97,7 +97,8 @@ public final class RaftLogFigures {
                 .filter(row -> row.name().equals(name)).findFirst().orElseThrow();
     }
 
-    static LogPicture repairOf(String name, Trace trace) {
+    /** The requests that this follower gets in a run of the seven servers. */
+    public static LogPicture repairOf(String name, Trace trace) {
         var requests = new ArrayList<Request>();
         for (Event reply : trace.ofKind(Kind.SEND, "AppendEntriesReply")) {
             if (!reply.from().name().equals(name)) continue;
@@ -111,7 +112,7 @@ public final class RaftLogFigures {
             if (!isAccepted) continue;
             Row leader = rowAt("leader", trace, reply.time());
             Row end = rowAt(name, trace, reply.time());
-            return repairSteps(leader, requests, end, end.terms().equals(leader.terms()));
+            return repairSteps(leader, requests, end);
         }
         throw new IllegalStateException(name + " accepts no request");
     }
@@ -142,9 +143,7 @@ public final class RaftLogFigures {
     }
 
     /** Each request of a repair, and the follower's log at its end. */
-    public static LogPicture repairSteps(Row leader, List<Request> requests, Row follower,
-                                         boolean areEqual) {
-        if (requests.isEmpty()) return bothLogs("The election failed", leader, follower);
+    private static LogPicture repairSteps(Row leader, List<Request> requests, Row follower) {
         var panels = new ArrayList<Panel>();
         var rejected = new ArrayList<Marker>();
         for (Request one : requests) {
@@ -161,8 +160,9 @@ public final class RaftLogFigures {
         }
         Row end = compared(follower, leader);
         if (!end.isViolation()) end = end.marked(rejected, end.note());
-        String title = "After request %d, the log of %s %s the leader's".formatted(requests.size(),
-                follower.name(), areEqual ? "equals" : "still differs from");
+        String title = "After request %d, the log of %s %s".formatted(requests.size(),
+                follower.name(), follower.terms().equals(leader.terms()) ? "equals the leader's"
+                        : "keeps its extra entries, since nothing conflicts with them");
         panels.add(new Panel(title + ".", List.of(leader.leading(), end),
                 new Message(follower.name(), leader.name(), "accepted", false)));
         return new LogPicture(title, panels.toArray(Panel[]::new));
@@ -174,12 +174,6 @@ public final class RaftLogFigures {
                 : "No, its entry is from term " + one.found().termAt(one.prevLogIndex()) + ".";
         return "Does %s have entry %d from term %d? %s".formatted(follower, one.prevLogIndex(),
                 one.prevLogTerm(), answer);
-    }
-
-    /** Only the end of a repair. */
-    public static LogPicture outcome(LogPicture repair) {
-        List<Row> rows = repair.panels()[repair.panels().length - 1].rows();
-        return bothLogs(repair.title(), rows.getFirst(), rows.getLast());
     }
 
     /** The seven logs. */

@@ -55,7 +55,8 @@ public final class RaftWrites {
         Run<?> run = threeWrites().run();
         return drawn(run).after(run.trace().ofKind(Kind.SEND, "Ok").getLast().seq())
                 .title("The leader commits an entry once a majority has it")
-                .subtitle("Ann writes x = 1 to three servers. Press Play, or step through it.");
+                .subtitle("Ann writes x = 1. The leader and n0 are two of the three servers, "
+                        + "so it need not wait for n2. Press Play to watch it all.");
     }
 
     /** The same write with crashes. Each run opens at its end. */
@@ -70,7 +71,7 @@ public final class RaftWrites {
             all = all.add(run.getKey(), drawn(run.getValue()).at(ms(1_000)), fate(run.getValue()));
         }
         return all.title("What becomes of Ann’s write, x = 1?")
-                .subtitle("Choose a crash. You see how the run ends; press Play to watch it.");
+                .subtitle("Choose a crash to see how the run ends. Press Play to watch it all.");
     }
 
     private static Caption fate(Run<?> run) {
@@ -84,7 +85,8 @@ public final class RaftWrites {
         long copies = RaftLogFigures.servers(run).stream()
                 .filter(server -> server.log().lastIndex() == 3).count();
         return Caption.open("Kept, but not committed.", copies > 1
-                ? "The new leader has inherited the entry and copied it. Ann has no reply."
+                ? "The new leader has copied the entry, but it is from an earlier term. "
+                        + "It will be committed along with the next write. Ann has no reply."
                 : "Only the leader has the entry, so Ann has to wait.");
     }
 }

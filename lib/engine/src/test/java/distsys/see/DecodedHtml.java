@@ -16,7 +16,7 @@ import java.util.zip.InflaterInputStream;
 public record DecodedHtml(String html, String stills, String frames) {
 
     private static final Pattern STILL = Pattern.compile("data:image/svg\\+xml;base64,([\\w+/=]+)");
-    private static final Pattern FRAMES = Pattern.compile("dsf1:[\\w+/=]+");
+    private static final Pattern FRAMES = Pattern.compile("ds[fi]1:[\\w+/=]+");
 
     public static DecodedHtml of(String html) {
         String stills = STILL.matcher(html).results()

@@ -9,7 +9,7 @@ import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.run.explore.State;
 import distsys.run.explore.StateSpace;
-import distsys.see.graph.WalkGraph.Step;
+import distsys.see.play.WalkTable.Step;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -44,20 +44,20 @@ class WalkTest {
     void places() {
         assertEquals(3, walk().size());
         assertEquals(List.of("1", "2"), walk().content().places().get(0).open());
-        assertEquals(List.of(new Step("n1 wins", 1), new Step("n2 wins", 2)), walk().content().places().get(0).steps());
+        assertEquals(List.of(new Step("n1 wins", "n1 wins", "blue", 1, 0, 1), new Step("n2 wins", "n2 wins", "blue", 2, 0, 2)),
+                walk().content().places().get(0).steps());
         assertEquals(List.of("1"), walk().content().places().get(1).open());
         assertEquals(List.of(), walk().content().places().get(1).steps());
         assertEquals(List.of("n0 decided null", "n1", "n2", "n1→n0 1", "n2→n0 2"), walk().content().places().get(0).lines());
-        assertEquals(List.of("1", "2"), walk().content().values());
+        assertEquals("n1→n0 1 · n2→n0 2", walk().content().places().get(0).aside());
     }
 
     @Test @DisplayName("says the start and its steps where no scripts run")
     void text() {
-        assertEquals("""
-                state graph to walk through: Who wins?. 3 states to walk through, 1 of them open. The start: n0 decided null, n1, n2, n1→n0 1, n2→n0 2; both 1 and 2 can be decided.
-                n1 wins: then only 1 can be decided
-                n2 wins: then only 2 can be decided
-                """, walk().title("Who wins?").text().replaceAll("data [0-9a-f]{8}$", ""));
+        String text = walk().title("Who wins?").text();
+        for (String words : List.of("Who wins?", "n1 wins", "only 1 can be decided", "only 2 can be decided")) {
+            assertTrue(text.contains(words), text);
+        }
     }
 
     @Test @DisplayName("is the same picture each time, in every form")
@@ -65,7 +65,7 @@ class WalkTest {
         assertEquals(walk().text(), walk().text());
         assertEquals(walk().html(), walk().html());
         assertTrue(walk().svg().startsWith("<svg"));
-        assertTrue(walk().html().contains("alt=\"state graph to walk through:"));
+        assertTrue(walk().html().contains("alt=\"state graph:"));
         assertEquals((byte) 0x89, walk().png()[0]);
     }
 

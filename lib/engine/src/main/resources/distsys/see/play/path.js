@@ -2,7 +2,7 @@
 // states that it could have led to. The signs are those of graph/Valences.java.
 
 /** In pixels. */
-const PATH_PITCH = 52, SIGN = 11;
+const PATH_PITCH = 58, SIGN = 11;
 
 /** `open` lists the values that can still be decided, or is null while that is a secret. */
 function signOf(values, open, x, y) {
@@ -19,17 +19,21 @@ function signOf(values, open, x, y) {
 }
 
 /** `way` lists the places visited, and `taken` the index of each step among those of its place. */
-function drawPath({values, places}, way, taken, showsAhead, width) {
-  const y = row => 22 + row * PATH_PITCH, lines = [], signs = [];
+function drawPath({values, places, messages}, way, taken, showsAhead, width) {
+  const y = row => 22 + row * PATH_PITCH, lines = [], signs = [], labels = [];
   const xs = [width / 2];
   way.forEach((place, row) => {
     const steps = places[place][2], pitch = Math.min(40, (width - 70) / Math.max(1, steps.length));
-    steps.forEach(([, to], index) => {
+    steps.forEach(([move, to], index) => {
       const x = width / 2 + (index - (steps.length - 1) / 2) * pitch, isTaken = index === taken[row];
       const isPast = row < taken.length, sign = signOf(values, isPast || showsAhead ? places[to][0] : null, x, y(row + 1));
       lines.push(shape("path", isTaken ? "taken" : "branch", {d: `M${xs[row]} ${y(row)}L${x} ${y(row + 1)}`}));
       if (isPast && !isTaken) sign.classList.add("lv-passed");
-      if (isTaken) xs.push(x);
+      if (isTaken) {
+        xs.push(x);
+        labels.push(shape("text", "words step", {x: width / 2, y: y(row) + PATH_PITCH / 2 + 4},
+          messages[move].sentence));
+      }
       signs.push(sign);
     });
   });
@@ -38,7 +42,7 @@ function drawPath({values, places}, way, taken, showsAhead, width) {
     {d: `M${xs[last]} ${y(last)}q0 20 20 20H${side}V${y(earlier) - 20}H${xs[earlier] + 20}q-20 0 -20 20`})];
   return shape("svg", "path", {width, height: y(last + 1) + 22, "aria-hidden": true}, ...lines, ...loop,
     shape("circle", "here", {cx: xs[last], cy: y(last), r: 17}),
-    signOf(values, places[way[0]][0], xs[0], y(0)), ...signs,
+    signOf(values, places[way[0]][0], xs[0], y(0)), ...signs, ...labels,
     ...way.map((_, row) => shape("text", "number", {x: 0, y: y(row) + 4}, row ? String(row) : "start")));
 }
 

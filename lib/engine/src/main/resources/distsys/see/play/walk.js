@@ -50,7 +50,7 @@ function WalkBoard(graph) {
     said.replaceChildren(last, make("b", {}, verdict), " ",
       isLoop ? `You have been here before, ${earlier ? "after step " + earlier : "at the start"}: this loop can repeat forever. `
         : taken.length ? "" : "Nothing happens until you deliver a message.",
-      ...other ? [make("p", {}, "The last two steps commute. ", button("Take them in the other order", swap))] : []);
+      ...other ? [make("p", {}, "The last two steps commute: either order leads here. ", button("Take them in the other order", swap))] : []);
   }
 
   function drawWay() {

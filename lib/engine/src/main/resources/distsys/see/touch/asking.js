@@ -1,7 +1,7 @@
 // What outputs that ask an engine share. host is their element; engine(question) promises the answer (web/shared/live.js).
 
 /** After this many milliseconds without an answer, the reader is told that it is still to come. */
-const PATIENCE = 500;
+const PATIENCE = 80;
 
 /** Promises the answer, or null after writing into `status` why there is none. */
 async function ask(question, status) {
