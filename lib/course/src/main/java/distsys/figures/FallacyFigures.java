@@ -67,27 +67,6 @@ public final class FallacyFigures {
         return Guesses.nearest(0.5, options);
     }
 
-    /** The path of one call over a network. */
-    public static Sketch pathOfOneCall() {
-        return sketch("What one call over a network involves",
-                "client", "registry router", "server")
-                .icon("client", "person")
-                .arrow("client", "registry", "where?",
-                        "The client asks a registry, or name server, where the server is.")
-                .arrow("registry", "client", "address",
-                        "It gets an address, which is right for now.")
-                .arrow("client", "router", "request", "It encodes the request as bytes and sends "
-                        + "them over a link of limited capacity.")
-                .arrow("router", "server", "request", "Routers that belong to others forward the "
-                        + "bytes. They can delay, drop, read or change them.")
-                .arrow("server", "router", "response", "The server, perhaps another team's, "
-                        + "decodes the request, does the work and responds.")
-                .arrow("router", "client", "response", "The response runs the same risks. "
-                        + "Until it arrives, the client knows nothing.")
-                .role("client", "makes the call").role("registry", "knows addresses")
-                .role("router", "one of many").role("server", "does the work");
-    }
-
     /** An original, a replay and a forgery. */
     public static Sketch whatMalloryDoes() {
         return sketch("One message from the owner, three at the door", "owner", "Mallory", "door")
