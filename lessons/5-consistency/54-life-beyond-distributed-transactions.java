@@ -43,114 +43,29 @@ overtaken.timeline().rows("Ann", "shop").states("{free} free, {reserved.Ann-1} h
 // | **Assumptions** | *network:* loses, duplicates and delays messages · *processes:* an entity may move to another machine, with its disk |
 
 // %% [markdown]
-// ## 1 · Three tables that will never be sold
-//
-// A buyer sends `Reserve` to have some pieces set aside for an order, and later sends `Confirm` or
-// `Cancel`. A buyer who gets no response sends the request again, so the shop remembers the IDs of the orders and never counts one twice.
-//
-// Here is the shop. Its base class `Stock` calls one method for each request, and sends the response: `Reserved` or `Refused` to a
-// `Reserve`, otherwise `Done`.
-
-// %%
-class Simple extends Stock {
-    int free = PIECES;                                   // 20
-    Set<String> heard = new TreeSet<>();                 // IDs of orders
-    Map<String, Integer> reserved = new TreeMap<>();     // pieces, by order
-
-    @Override protected boolean reserve(String order, int pieces) {
-        boolean isRepeat = !heard.add(order);
-        if (isRepeat) return reserved.containsKey(order);  // RULE 1: count it once
-        if (pieces > free) return false;
-        free -= pieces;
-        reserved.put(order, pieces);
-        return true;
-    }
-    @Override protected void confirm(String order) { reserved.remove(order); }
-    @Override protected void cancel(String order) {
-        free += reserved.getOrDefault(order, 0);
-        reserved.remove(order);
-    }
-    @Override protected int free() { return free; }
-}
-
-// %% [markdown]
-// Recognizing duplicates did not help Ann, because each of her messages arrived only once.
-//
-// That was no freak accident. Below, each buyer places four orders over a network with uneven delays. A buyer who gets no response within
-// 30 ms retries or cancels. At the end, the free pieces and the sold pieces should add up to 20.
-
-// %%
-int free(Node<?> stock) {                // Shelf is the library's stock, for later
-    return stock instanceof Shelf shelf ? shelf.pieces() : ((Simple) stock).free;
-}
-boolean addsUp(Run<?> run) { return free(run.node(0)) + sold(run) == Stock.PIECES; }
-
-Cluster<Node<?>> market(Supplier<Stock> stock, int buyers) {
-    return cluster(1, stock).with(buyers, () -> new Buyer(4))
-            .latency(exponential(ms(1), ms(16))).until(seconds(30));
-}
-
-// %%
-var wrong = market(Simple::new, 3).seeds(1, 300)               // three buyers
-        .count("runs in which the stock does not add up", run -> !addsUp(run));
-wrong
-
-// %% [markdown]
-// About one run in six goes wrong. When a `Cancel` arrives first, the shop cannot tell whether the `Reserve` is late or lost.
-
-// %%
-var question = "What can the shop do, so that no pieces are lost "
-        + "and Ann is always answered?";
-predict(question, "", "wait for the Reserve, then answer both",
-        "note the Cancel, and refuse the Reserve", "nothing")
-
-// %% [markdown]
-// ## 2 · How it works
-//
-// ### Why not one transaction?
+// ## 1 · Where a transaction ends
 //
 // If the order and the stock changed in one transaction, they could never disagree. Across machines, that takes the two-phase commit of
-// [lesson 41](../4-consensus/41-commit-protocols.ipynb).
+// [lesson 41](../4-consensus/41-commit-protocols.ipynb), which has two costs. A machine that has voted yes keeps its data locked until it
+// hears the decision, so other buyers queue behind it. And a transaction can commit only if *all* its machines are up. If each is up 99% of
+// the time, a hundred are all up only 37% of the time. In 2007 Helland observed that builders of very large systems therefore did without.
 //
-// This has two costs. The first is the locks. A machine that has voted yes must keep its data locked until it hears the decision. That
-// takes a network round trip even when nothing fails, and all other buyers of the product queue behind it. If the coordinator fails, they
-// wait until it recovers.
-//
-// The second cost is that a transaction can commit only if *all* its machines are up. If each is up 99% of the time, three are all up 97%
-// of the time, and a hundred only 37% (0.99¹⁰⁰). Replicating every machine helps, as in Spanner (lesson 58), but adds round trips.
-//
-// Helland had spent most of his career on transactions. In 2007 he observed that builders of very large systems found distributed
-// transactions too slow and too fragile, and did without them. The rest of this section derives what they do instead.
-//
-// ### Entities: where a transaction ends
-//
-// Imagine that the shop keeps growing. One order does not get much bigger, but there are ever more orders, customers and products, so we
-// keep adding machines and moving data onto them. Helland calls this thought experiment **almost-infinite scaling**. Which data can we
-// still change in one local transaction? Only data that is *guaranteed* to be on one machine, today and after every future move.
-//
-// So we declare what belongs together. An **entity** is a collection of data with a unique key: one order, one customer, the stock of one
-// product. Each piece of data belongs to exactly one entity. An entity lives on one machine at a time (or on one tightly coupled cluster),
-// and moves only as a whole.
+// What do they do instead? A growing shop keeps adding machines and moving data onto them, so it must declare which data belongs together.
+// An **entity** is a collection of data with a unique key: one order, one customer, the *stock* of one product. It lives on one machine at
+// a time, and moves only as a whole.
 //
 // **A transaction may touch only one entity.** Two entities that share a machine today may be separated tomorrow, and code that updated
-// both together would then break. Within one entity, transactions are still serializable, as in lesson 50b, so Helland calls it a
-// *scope of serializability*.
-//
-// Choosing the entities is thus the main design decision. If the whole warehouse is one entity, a transaction can reserve tables and chairs
-// together, but the warehouse can never outgrow one machine. We choose one entity per product, and call it a *stock*.
-//
-// Think of an entity as an object with code of its own. It receives a message, changes its data in one local transaction, and sends
-// messages to other entities. "The order sends `Reserve`" means that the code of that entity does so.
-//
-// This code is the upper of two layers, and it is **scale-agnostic**: it addresses messages to keys, never to machines, so it needs no
-// change when machines are added. The lower layer is **scale-aware**: it knows which machine has which key, moves entities, and routes
-// messages to them.
+// both together would then break. So an entity receives a message, changes its own data in one local transaction, and sends messages to
+// other entities.
 
 // %% jupyter={"source_hidden": true}
 // Drawing: entities, and the layer that routes messages between them
 entitiesAndRouting()
 
 // %% [markdown]
+// An order sends `Reserve` to have some pieces set aside, and later sends `Confirm` or `Cancel`. The stock's base class, `Stock`, calls one
+// method for each request, and sends the response: `Reserved` or `Refused` to a `Reserve`, otherwise `Done`.
+//
 // ### Your turn: a stock entity that remembers its orders
 //
 // You will build `MyStock` in four stages. It starts with `PIECES` pieces, and its methods are called when a message arrives. The map
@@ -209,37 +124,48 @@ class MyStock extends Stock {
 grade("54-stock", MyStock.class)
 
 // %% [markdown]
-// ### The outbox: how to send a message safely
+// ## 2 · A message may arrive twice
 //
-// An order cannot change a stock in its own transaction, so it sends a message. When should it do so? If it sends before its transaction
-// commits, the transaction may abort, and the stock acts on an order that does not exist. If it sends afterwards, it may crash in between,
-// and the stock never hears of the order.
+// When should an order send its `Reserve`? If it sends before its transaction commits, the transaction may abort, and the stock acts on an
+// order that does not exist. If it sends afterwards, it may crash in between, and the stock never hears of the order.
 //
-// So the order **stores the outgoing message as part of the transaction**. One commit writes both "order 7 wants three tables" and "still
-// to send: `Reserve`". A background task then transmits the message, again and again until it is acknowledged. After an abort there is no
-// message to send, and after a crash it is still on the disk. Today this is called the **transactional outbox**.
-//
-// The receiver has a similar choice. If it acknowledges first and then crashes, the message is lost. So it commits its change first and
-// acknowledges afterwards. But if it crashes between those two steps, or the acknowledgement is lost, the message comes again. Delivery is
-// therefore **at least once**. Messages can also overtake each other, as in section 1: a retry, or a message that has to be forwarded to a
-// moved entity, can arrive after a later one.
-//
-// ### Idempotence: how to receive a message twice
-//
-// What happens when a message comes again? A request that changes nothing of substance, such as "how many are free?", does no harm. But a
-// second "set three aside" would take the stock from 17 to 14. We need processing to be *idempotent*
-// ([lesson 13](../1-the-problem/13-rpc-and-threads.ipynb)): doing it twice has the same effect as doing it once.
-//
-// So each request has an ID, and the receiver records the IDs that it has processed. It records its response too, and repeats it for a
-// duplicate, because the sender may never have received the first one.
+// So one commit writes both "order 7 wants three tables" and "still to send: `Reserve`". A background task then transmits the message,
+// again and again until it is acknowledged. This is the **transactional outbox**. It delivers **at least once**: if the acknowledgement is
+// lost, the message comes again.
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the outbox repeats a request, and the receiver recognizes it
 requestArrivesTwice()
 
 // %% [markdown]
-// The stock must record the ID *in the same transaction* as the change. If a crash kept only the change, the retry would take three more
-// tables. If it kept only the ID, the retry would be ignored, and no tables would be set aside.
+// The second `Reserve` must not take three more tables. We need processing to be *idempotent*
+// ([lesson 13](../1-the-problem/13-rpc-and-threads.ipynb)): doing it twice has the same effect as doing it once. So each request has an ID,
+// and the stock records the ID *in the same transaction* as the change. If a crash kept only the change, the retry would repeat it. If it
+// kept only the ID, the retry would be ignored, and no tables would be set aside.
+//
+// Here is the stock from the opening picture, which recognizes duplicates in this way.
+
+// %%
+class Simple extends Stock {
+    int free = PIECES;                                   // 20
+    Set<String> heard = new TreeSet<>();                 // IDs of orders
+    Map<String, Integer> reserved = new TreeMap<>();     // pieces, by order
+
+    @Override protected boolean reserve(String order, int pieces) {
+        boolean isRepeat = !heard.add(order);
+        if (isRepeat) return reserved.containsKey(order);  // RULE 1: count it once
+        if (pieces > free) return false;
+        free -= pieces;
+        reserved.put(order, pieces);
+        return true;
+    }
+    @Override protected void confirm(String order) { reserved.remove(order); }
+    @Override protected void cancel(String order) {
+        free += reserved.getOrDefault(order, 0);
+        reserved.remove(order);
+    }
+    @Override protected int free() { return free; }
+}
 
 // %% [markdown]
 // ### Stage 2: duplicates
@@ -251,26 +177,122 @@ requestArrivesTwice()
 grade("54-stock", MyStock.class)
 
 // %% [markdown]
-// ### Activities: what an entity remembers about a partner
+// ## 3 · A message may arrive late
 //
-// Could the network filter out duplicates for us, as TCP does? Only within one connection. When an entity moves, a retry reaches a machine
-// that has never seen the original. So the memory must be part of the entity, and move with it.
+// Recognizing duplicates did not help Ann, because each of her messages arrived only once. They arrived in the wrong order, as they easily
+// can when one is retried, or forwarded to an entity that has moved. When a `Cancel` comes first, the shop cannot tell whether the
+// `Reserve` is late or lost.
+
+// %%
+var question = "What can the shop do, so that no pieces are lost "
+        + "and Ann is always answered?";
+predict(question, "", "wait for the Reserve, then answer both",
+        "note the Cancel, and refuse the Reserve", "nothing")
+
+// %% [markdown]
+// The shop on this board tries a repair. It keeps a note of each `Cancel`. When the matching `Reserve` arrives, it refuses, and throws the
+// note away, since it has done its job.
 //
-// Helland calls this memory an **activity**: the state that an entity keeps about its dealings with one *partner* entity. Our order has two
-// activities, one for each stock. A stock has one for each order.
-//
-// An activity holds more than the IDs of messages. It says how far the two partners have got, and that decides what a late message means.
-// The shop in section 1 asked only "have I seen this `Reserve` before?" It should have asked "what has happened to this order so far?" So
-// what should it do with a `Cancel` that arrives first?
+// You are the network. First replay the opening: deliver `Cancel`, then `Reserve`, and see that all 20 tables stay free. Then press
+// **Reset**, and look for a way to make the shop lose tables after all. **+1** duplicates a message.
+
+// %% tags=["recorded"]
+// Level: The tables that no one wants
+class Hesitant extends Node<Object> implements distsys.model.ClientNode {
+    String answer;
+    boolean isDone;
+
+    @Override protected void start() {
+        send(members().get(1), new Stock.Reserve("Ann-1", 3));
+        send(members().get(1), new Stock.Cancel("Ann-1"));
+    }
+    @Override protected void receive(NodeId from, Object message) {
+        if (message instanceof Stock.Done) isDone = true;
+        else answer = message instanceof Stock.Reserved ? "reserved" : "refused";
+    }
+}
+class Noting extends Simple {
+    Set<String> notes = new TreeSet<>();
+
+    @Override protected boolean reserve(String order, int pieces) {
+        if (notes.contains(order)) return false;
+        boolean isRepeat = !heard.add(order);
+        if (isRepeat) return reserved.containsKey(order);
+        if (pieces > free) return false;
+        free -= pieces;
+        reserved.put(order, pieces);
+        return true;
+    }
+    @Override protected void cancel(String order) {
+        notes.add(order);
+        free += reserved.getOrDefault(order, 0);
+        reserved.remove(order);
+    }
+}
+class Tidy extends Noting {
+    @Override protected boolean reserve(String order, int pieces) {
+        if (notes.remove(order)) return false;
+        boolean isRepeat = !heard.add(order);
+        if (isRepeat) return reserved.containsKey(order);
+        if (pieces > free) return false;
+        free -= pieces;
+        reserved.put(order, pieces);
+        return true;
+    }
+}
+Exploration<Node<?>> secondThoughts(Supplier<Stock> stock, int duplicates) {
+    return explore(1, Hesitant::new).with(1, stock).names("Ann", "shop").duplicates(duplicates)
+            .always("a cancelled order holds nothing", s -> !((Hesitant) s.node(0)).isDone || free(s.node(1)) == Stock.PIECES);
+}
+var unwanted = secondThoughts(Tidy::new, 2).play().original(secondThoughts(Noting::new, 2))
+        .named("unwanted-tables", "The tables that no one wants")
+        .story("Ann has sent Reserve for three tables, and then Cancel. The shop ignores a Reserve that it has already counted. It also "
+                + "notes each Cancel, and uses up that note to refuse a late Reserve. You may deliver the messages in any order, and "
+                + "duplicate them with +1.")
+        .goal("Can Ann hear “Done” while tables stay reserved for her?").code("reserve", "cancel")
+        .nudge("The note stops one Reserve. What does the shop know about Ann's order after that?")
+        .reasons("The shop recognizes every duplicate.", "The note stops any late Reserve.", "Ann sent Cancel after Reserve.")
+        .moral("The first Reserve used up the note, so its duplicate looked like a new order. The shop must keep the note for as long "
+                + "as any message about the order can still arrive.")
+        .cards((node, card) -> {
+            if (node instanceof Hesitant ann) {
+                card.status(ann.isDone ? "has left" : "cancelling", ann.isDone ? "green" : "gray")
+                        .row("Reserve", ann.answer).row("Cancel", ann.isDone ? "done" : null);
+            }
+            if (node instanceof Noting stock) {
+                card.status(stock.free + " tables free", stock.reserved.isEmpty() ? "green" : "orange")
+                        .row("held for Ann", stock.reserved.isEmpty() ? null : "■ ".repeat(stock.reserved.get("Ann-1")).strip())
+                        .row("Reserve counted", stock.heard.isEmpty() ? "no" : "yes")
+                        .row("note", stock.notes.isEmpty() ? null : "cancelled");
+            }
+        })
+        .label(Stock.Reserve.class, "orange", m -> "Reserve " + m.pieces()).label(Stock.Cancel.class, "blue", _ -> "Cancel")
+        .label(Stock.Reserved.class, "gray", _ -> "Reserved").label(Stock.Refused.class, "gray", _ -> "Refused")
+        .label(Stock.Done.class, "green", _ -> "Done");
+assert unwanted.solution().split("; ").length == 5 && free(unwanted.replay(unwanted.solution()).node(1)) == 17 : unwanted.solution();
+assert secondThoughts(Simple::new, 0).hasViolation() && !secondThoughts(Tidy::new, 0).hasViolation() : "the note repairs the opening";
+assert !secondThoughts(Tidy::new, 2).fifo().hasViolation() : "duplicates alone do no harm";
+assert !secondThoughts(Noting::new, 2).hasViolation() : "a note that is kept";
+unwanted
+
+// %% [markdown]
+// This shop survives overtaking, and it survives duplicates, but not both together. When you have won, press **Try it with the rule**: the
+// shop then keeps its note, and no order of deliveries can fool it.
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction
 reveal(question, "note the Cancel, and refuse the Reserve")
 
 // %% [markdown]
-// The shop records that the order is cancelled, even though it has never heard of that order, and refuses any later `Reserve` for it. Now
-// it does not matter which message arrives first: all 20 tables end up free. Waiting for the `Reserve` would not work, because it may have
-// been lost, and Ann would then never get a response.
+// Waiting for the `Reserve` would not work, because it may have been lost, and Ann would then never get a response.
+// <!-- end of reveal -->
+//
+// So a stock should not ask "have I seen this message before?" but "what has happened to this order so far?" Helland calls the answer an
+// **activity**: the state that an entity keeps about its dealings with one *partner* entity. A stock has one for each order, even for an
+// order that it knows only from a `Cancel`.
+//
+// Could the network sort this out for us, as TCP does? Only within one connection. When an entity moves, a retry reaches a machine that has
+// never seen the original. So the activity must be part of the entity, and move with it.
 
 // %% [markdown]
 // ### Stage 3: overtaking
@@ -282,7 +304,7 @@ reveal(question, "note the Cancel, and refuse the Reserve")
 grade("54-stock", MyStock.class)
 
 // %% [markdown]
-// ### Tentative operations: agreement without locks
+// ## 4 · Agreement without locks
 //
 // Ann now wants tables *and* chairs, or neither. How can two stocks agree without a shared transaction? If the order simply bought the
 // tables, it might then find the chairs sold out. So it first asks each stock only for a promise.
@@ -296,24 +318,148 @@ grade("54-stock", MyStock.class)
 // 3. If all have reserved, the order decides to confirm. If one refuses, or a deadline passes first, it decides to cancel. It saves the
 //    decision on its disk.
 // 4. It sends `Confirm` or `Cancel` to every stock, and repeats it until that stock responds `Done`.
+
+// %% tags=["recorded"]
+// Recorded: an order reserves at two stocks, and then confirms
+cards(sale.view()).row("set aside", "{orders.order-7}").row("tables", "{activities.tables}").row("chairs", "{activities.chairs}")
+        .title(outcome(sale))
+
+// %% [markdown]
+// Press **Play** to follow the four steps. The order's card shows its two activities, one for each stock.
 //
 // **Why does Ann get both or neither?** Only one entity decides, in one local transaction, and it never changes a saved decision. It
 // confirms only when it holds every promise, so confirming cannot fail. Cancelling cannot fail either, whether the `Reserve` came earlier,
 // comes later or never comes. Retries bring the decision to every stock, provided that machines and network eventually recover, and
 // idempotence makes the retries harmless.
 //
-// **Isn't this two-phase commit again?** The messages are much the same. The difference is where the uncertainty is kept. A database that
-// has voted yes does not know whether its count is 20 or 17, so it locks the record and other buyers wait. Our stock has *committed* a fact
-// that is true either way: "17 are free, and 3 are reserved for order 7". It holds no lock, and can go on selling the 17. The uncertainty
-// has moved from the database's locks into the business logic.
+// ### Isn't this two-phase commit again?
 //
-// **What does it cost?** We give up lesson 50b's isolation, so others can see half-finished work: a buyer can find three tables missing
-// for an order that is later cancelled. And we must design a tentative form for each operation ourselves.
+// The messages are much the same, but watch what happens in a crash. Ann's order, `order-7`, goes down just after the stocks have said yes,
+// and then Bob asks for ten tables. First, the stock acts like a participant in two-phase commit. It does not know whether its count is 20
+// or 17, so it locks the record until it hears the decision.
+
+// %% tags=["recorded"]
+// Recorded: a stock that is locked between its yes and the decision
+class Locking extends Node<Object> {
+    String holder;
+    final Map<NodeId, Object> waiting = new TreeMap<>();
+    @Override protected void receive(NodeId from, Object message) {
+        if (message instanceof Stock.Reserve(String order, int pieces)) {
+            if (holder == null) holder = order;
+            if (holder.equals(order)) send(from, new Stock.Reserved(order));
+            else waiting.put(from, message);
+            return;
+        }
+        send(from, new Stock.Done(holder));
+        holder = null;
+        for (NodeId buyer : List.copyOf(waiting.keySet())) receive(buyer, waiting.remove(buyer));
+    }
+}
+assert bars(outage(Locking::new, 10)).text().contains("waits 160 ms");
+bars(outage(Locking::new, 10)).states("all locked for {holder}").subtitle("with a lock")
+
+// %% [markdown]
+// There are enough tables for both, but Bob must wait until the order has restarted and decided. Our stock instead *commits* a fact that is
+// true either way: "17 are free, and 3 are reserved for order 7". Here is the same crash again.
+
+// %% tags=["recorded"]
+// Recorded: the same crash with reservations
+bars(outage(Shelf::new, 10)).tone("good", "Ann").subtitle("with reservations")
+        .states("Ann holds {orders.order-7}, Bob {orders.Bob-1} | Ann holds {orders.order-7}")
+
+// %% [markdown]
+// Bob gets his response while the order is still down. The uncertainty has moved from the database's locks into the business logic.
 //
-// ## 3 · The order in Java
+// The price is lesson 50b's isolation: others can see half-finished work. Had Bob asked for 18 tables, he would have been refused, and if
+// Ann's order were later cancelled, we would have turned him away for nothing. We must also design a tentative form for each operation
+// ourselves.
+
+// %% [markdown]
+// ### Stage 4: the entity moves
 //
-// What do the four steps look like in code? Rule 1 was the stock's: count each request once. The order adds three rules: confirm only with
-// every promise, save the decision before sending it, and repeat a request until it is answered.
+// Like the order, a stock must save before it responds. When its machine is full or fails, it moves to a different one, possibly in the
+// middle of a method call. Your fields are then reset, but `disk()` keeps whatever was synced. Make every answer survive a move.
+//
+// You can use `disk().write("key", value)`, `disk().sync()` and `disk().read("key", defaultValue)`. If a move interrupts a method, all
+// writes since the last `sync()` are lost together.
+
+// %%
+grade("54-stock", MyStock.class)
+
+// %% [markdown]
+// ## What to remember
+//
+// 1. **A transaction stays inside one entity.** Between entities there are only messages, which are saved with the change that causes
+//    them and delivered at least once.
+// 2. **Remember each partner.** An activity makes duplicates and late messages harmless, and moves with its entity.
+// 3. **Reserve instead of locking.** Tentative operations eventually give all or nothing, and other buyers need not wait. The price is
+//    isolation.
+//
+// Test yourself:
+//
+// 1. Two entities, each with its own key, are on the same machine. Why must one transaction still not update both?
+// 2. Why must an entity record a request's ID in the same transaction as the request's effect?
+// 3. An order reserves items at several entities, and later confirms or cancels each reservation. Which guarantee of a transaction does
+//    that give up, and which does it keep?
+//
+// <details><summary>Answers</summary>
+//
+// 1. The system may move one of them at any time. Only data under one key is guaranteed to stay together.
+// 2. Otherwise a crash could keep only the effect, so that a retry repeats it, or only the ID, so that the effect never happens.
+// 3. It gives up isolation: others may see half-finished work. It keeps "all or nothing", but only eventually, and only if every order is
+//    confirmed or cancelled.
+// </details>
+//
+// The optional part has [the order's code](#The-order-in-Java) and [five more questions](#Five-questions).
+
+// %% [markdown]
+// ## The reading
+//
+// Pat Helland, [*Life beyond Distributed Transactions: an Apostate's Opinion*](https://www.ics.uci.edu/~cs223/papers/cidr07p15.pdf),
+// CIDR 2007, 10 pages. This is optional. Look for three things:
+//
+// 1. Which assumptions does Helland start from, and how does he support them?
+// 2. Why can an *alternate index*, which finds an entity by a second key, be out of date?
+// 3. Where does the uncertainty go when there are no locks to hold it?
+
+// %% [markdown] tags=["written:54-reading"]
+// **Read the paper and summarize.** One to three sentences per box, in your own words.
+//
+// | claim | assumption | evidence | what would break it |
+// |---|---|---|---|
+// | | | | |
+//
+// <details><summary>Our four boxes, and four points yours should cover. Fill in yours first.</summary>
+//
+// **Claim.** A system that has to scale almost without limit must keep its data in entities with unique keys. The entities communicate
+// through messages, which may be duplicated or reordered, and no transaction spans two entities. **Assumption.** One entity fits on one
+// machine; messages arrive at least once; the business can live with some uncertainty for a while. **Evidence.** The author's experience;
+// there are no measurements. He acknowledges that he states his assumptions without justifying them. **What would break it.** A partner
+// that neither confirms nor cancels, or a rule that must hold across many entities at every moment, such as a limit on a sum.
+//
+// **Score yourself**, one point for each of these:
+//
+// 1. An entity has a key and lives on one machine; a transaction never spans two entities.
+// 2. Messages may be repeated or reordered, so an entity remembers what it has agreed on with each partner.
+// 3. Work between entities uses tentative operations, which are then confirmed or cancelled.
+// 4. The paper argues from experience, not from measurements.
+// </details>
+
+// %% [markdown]
+// ## The next problem
+//
+// Our shop never sells a table twice, because one entity makes every promise about tables. But a buyer who cannot reach that entity cannot
+// buy at all. Many businesses would rather keep selling from several replicas, and risk an occasional mistake.
+// [Lesson 55](55-eventual-consistency.ipynb) follows Helland there, and asks **what to do when replicas have promised too much.**
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### The order in Java
+//
+// What do the four steps of section 4 look like in code? Rule 1 was the stock's: count each request once. The order adds three rules:
+// confirm only with every promise, save the decision before sending it, and repeat a request until it is answered.
 //
 // In the code, `members().subList(0, 2)` are the two stocks. A restart calls `start` again.
 
@@ -383,9 +529,12 @@ class Order extends Node<Object> {
 // Our model leaves out the routing layer, and imitates a move by a crash and a restart with the same disk. It also assumes that the order's
 // ID and size are already saved.
 //
-// The stocks run `Shelf`, the library's finished version of your `MyStock`. Press **Play** to follow steps 1 to 4.
+// The stocks run `Shelf`, the library's finished version of your `MyStock`.
 
 // %%
+int free(Node<?> stock) {                // for both kinds of stock
+    return stock instanceof Shelf shelf ? shelf.pieces() : ((Simple) stock).free;
+}
 Cluster<Node<?>> shop(Supplier<Node<?>> stock, int pieces) {
     return cluster(2, stock).with(1, () -> new Order(pieces))
             .names("tables", "chairs", "order");
@@ -403,14 +552,9 @@ cards(sale.view()).row("set aside", "{orders.order-7}")
         .title(outcome(sale))
 
 // %% [markdown]
-// Each stock gets two requests and sends two responses. The order's card shows its two activities. *Try it:* order 30 pieces; or click a
-// message to lose it, and watch the retry.
+// Each stock gets two requests and sends two responses. *Try it:* order 30 pieces; or click a message to lose it, and watch the retry.
 //
-// ### What if the order's machine fails?
-//
-// Now Ann's order, `order-7`, crashes just after the stocks have reserved. While it is down, Bob asks for ten tables. First comes a
-// recording of a stock that acts like a participant in two-phase commit: after a yes, it makes other orders wait until it hears the
-// decision.
+// Here is the crash of section 4. *Try it:* let Bob ask for 18 tables.
 
 // %%
 Run<Node<?>> outage(Supplier<Node<?>> stock, int wanted) {
@@ -421,43 +565,10 @@ Run<Node<?>> outage(Supplier<Node<?>> stock, int wanted) {
             bob.call(bob.node(0), new Stock.Reserve("Bob-1", wanted), seconds(1));
         }).run(seconds(1));
 }
-
-// %% tags=["recorded"]
-// Recorded: a stock that is locked between its yes and the decision
-class Locking extends Node<Object> {
-    String holder;
-    final Map<NodeId, Object> waiting = new TreeMap<>();
-    @Override protected void receive(NodeId from, Object message) {
-        if (message instanceof Stock.Reserve(String order, int pieces)) {
-            if (holder == null) holder = order;
-            if (holder.equals(order)) send(from, new Stock.Reserved(order));
-            else waiting.put(from, message);
-            return;
-        }
-        send(from, new Stock.Done(holder));
-        holder = null;
-        for (NodeId buyer : List.copyOf(waiting.keySet())) receive(buyer, waiting.remove(buyer));
-    }
-}
-assert bars(outage(Locking::new, 10)).text().contains("waits 160 ms");
-bars(outage(Locking::new, 10)).states("all locked for {holder}").subtitle("with a lock")
+bars(outage(Shelf::new, 10))                       // Bob wants 10 tables
 
 // %% [markdown]
-// There are enough tables for both, but Bob must wait until the order has restarted and decided. Here is the same crash with
-// reservations.
-
-// %%
-bars(outage(Shelf::new, 10)).tone("good", "Ann")   // Bob wants 10 tables
-    // The text after | is used while Bob has no entry.
-    .states("Ann holds {orders.order-7}, Bob {orders.Bob-1}"
-            + " | Ann holds {orders.order-7}").subtitle("with reservations")
-
-// %% [markdown]
-// Bob gets his response while the order is still down. Only its three tables wait for its decision; the other 17 are on sale. *Try it:*
-// let him ask for 18, and he is refused. That is the price of giving up isolation: if the order were later cancelled, we would have
-// turned him away for nothing.
-//
-// ## 4 · Break a rule
+// ### Break a rule
 //
 // Does Ann get both or neither in *every* run? The model checker tries every
 // sequence in which the messages can arrive, with at most one timeout and one crash. Its network delivers each message at most once, but
@@ -485,7 +596,7 @@ var safety = search(Shelf::new).crashes(1).restarts(1);
 drawn(safety, run -> outcome(run))
 
 // %% [markdown]
-// Would this search notice a bug? Give it the stock of section 1, and it needs no crash to find one:
+// Would this search notice a bug? Give it the stock of section 2, and it needs no crash to find one:
 
 // %%
 drawn(search(Simple::new), run -> outcome(run))
@@ -517,93 +628,14 @@ ruleSwitch(4, () -> unfinished(0.2)).check("every order ends", count -> count ==
 // </details>
 
 // %% [markdown]
-// ### Stage 4: the entity moves
-//
-// Like the order, a stock must save before it speaks. When its machine is full or fails, it moves to a different one, possibly in the
-// middle of a method call. Your fields are then reset, but `disk()` keeps whatever was synced. Make every answer survive a move.
-//
-// You can use `disk().write("key", value)`, `disk().sync()` and `disk().read("key", defaultValue)`. If a move interrupts a method, all
-// writes since the last `sync()` are lost together.
-
-// %%
-grade("54-stock", MyStock.class)
-
-// %% [markdown]
-// ## What to remember
-//
-// 1. **A transaction stays inside one entity.** Between entities there are only messages, which are saved with the change that causes
-//    them and delivered at least once.
-// 2. **Remember each partner.** An activity makes duplicates and late messages harmless, and moves with its entity.
-// 3. **Reserve instead of locking.** Tentative operations eventually give all or nothing, and other buyers need not wait. The price is
-//    isolation.
-//
-// Test yourself:
-//
-// 1. Two entities, each with its own key, are on the same machine. Why must one transaction still not update both?
-// 2. Why must an entity record a request's ID in the same transaction as the request's effect?
-// 3. An order reserves items at several entities, and later confirms or cancels each reservation. Which guarantee of a transaction does
-//    that give up, and which does it keep?
-//
-// <details><summary>Answers</summary>
-//
-// 1. The system may move one of them at any time. Only data under one key is guaranteed to stay together.
-// 2. Otherwise a crash could keep only the effect, so that a retry repeats it, or only the ID, so that the effect never happens.
-// 3. It gives up isolation: others may see half-finished work. It keeps "all or nothing", but only eventually, and only if every order is
-//    confirmed or cancelled.
-// </details>
-//
-// The optional part has [five more questions](#Five-questions).
-
-// %% [markdown]
-// ## The reading
-//
-// Pat Helland, [*Life beyond Distributed Transactions: an Apostate's Opinion*](https://www.ics.uci.edu/~cs223/papers/cidr07p15.pdf),
-// CIDR 2007, 10 pages. This is optional. Look for three things:
-//
-// 1. Which assumptions does Helland start from, and how does he support them?
-// 2. Why can an *alternate index*, which finds an entity by a second key, be out of date?
-// 3. Where does the uncertainty go when there are no locks to hold it?
-
-// %% [markdown] tags=["written:54-reading"]
-// **Read the paper and summarize.** One to three sentences per box, in your own words.
-//
-// | claim | assumption | evidence | what would break it |
-// |---|---|---|---|
-// | | | | |
-//
-// <details><summary>Our four boxes, and four points yours should cover. Fill in yours first.</summary>
-//
-// **Claim.** A system that has to scale almost without limit must keep its data in entities with unique keys. The entities communicate
-// through messages, which may be duplicated or reordered, and no transaction spans two entities. **Assumption.** One entity fits on one
-// machine; messages arrive at least once; the business can live with some uncertainty for a while. **Evidence.** The author's experience;
-// there are no measurements. He acknowledges that he states his assumptions without justifying them. **What would break it.** A partner
-// that neither confirms nor cancels, or a rule that must hold across many entities at every moment, such as a limit on a sum.
-//
-// **Score yourself**, one point for each of these:
-//
-// 1. An entity has a key and lives on one machine; a transaction never spans two entities.
-// 2. Messages may be repeated or reordered, so an entity remembers what it has agreed on with each partner.
-// 3. Work between entities uses tentative operations, which are then confirmed or cancelled.
-// 4. The paper argues from experience, not from measurements.
-// </details>
-
-// %% [markdown]
-// ## The next problem
-//
-// Our shop never sells a table twice, because one entity makes every promise about tables. But a buyer who cannot reach that entity cannot
-// buy at all. Many businesses would rather keep selling from several replicas, and risk an occasional mistake.
-// [Lesson 55](55-eventual-consistency.ipynb) follows Helland there, and asks **what to do when replicas have promised too much.**
-
-// %% [markdown]
-// ## Going further
-
-// %% [markdown]
 // ### What a stock must survive
 //
 // Which faults hurt a stock? Here is one buyer at the `Simple` shop. Click the `Reserve` to lose, delay or
 // duplicate it. Then delete rule 1 and try again.
 
 // %%
+boolean addsUp(Run<?> run) { return free(run.node(0)) + sold(run) == Stock.PIECES; }
+
 Run<Node<?>> oneOrder() {
     return cluster(1, Simple::new).with(1, () -> new Buyer(1))
             .names("shop", "buyer").latency(constant(ms(5))).run(ms(300));
@@ -620,7 +652,22 @@ oneOrder().touch().fields("free", "reserved")
 // A duplicate is harmless with rule 1; without it, the pieces are taken twice.
 // </details>
 //
-// A correct stock survives all of these. Here is `Shelf` in the market of section 1, on a worse network:
+// How often does a `Cancel` overtake by chance? Below, each buyer places four orders over a network with uneven delays. A buyer who gets no
+// response within 30 ms retries or cancels. At the end, the free pieces and the sold pieces should add up to 20.
+
+// %%
+Cluster<Node<?>> market(Supplier<Stock> stock, int buyers) {
+    return cluster(1, stock).with(buyers, () -> new Buyer(4))
+            .latency(exponential(ms(1), ms(16))).until(seconds(30));
+}
+
+// %%
+var wrong = market(Simple::new, 3).seeds(1, 300)               // three buyers
+        .count("runs in which the stock does not add up", run -> !addsUp(run));
+wrong
+
+// %% [markdown]
+// About one run in six goes wrong. Here is `Shelf` in the same market, on a worse network:
 
 // %%
 var remembers = market(Shelf::new, 3).loss(0.1).duplication(0.1).seeds(1, 300)
@@ -631,6 +678,15 @@ remembers
 // ### What else follows from entities
 //
 // What else changes in an application when no transaction can span two entities?
+//
+// **Choosing the entities is the main design decision.** If the whole warehouse is one entity, a transaction can reserve tables and chairs
+// together, but the warehouse can never outgrow one machine. Helland tests a design with a thought experiment, **almost-infinite scaling**:
+// one order does not get much bigger, but there are ever more of them. Within one entity, transactions are still serializable, as in lesson
+// 50b, so he calls it a *scope of serializability*.
+//
+// **The code has two layers.** The entities' code is **scale-agnostic**: it addresses messages to keys, never to machines, so it needs no
+// change when machines are added. The lower layer is **scale-aware**: it knows which machine has which key, moves entities, and routes
+// messages to them.
 //
 // **A second index can be out of date.** Suppose that customers are stored under their number, and we also want to find them by email
 // address. The index entry has a different key, so it may be on a different machine: it is another entity. We cannot change the customer
@@ -650,7 +706,7 @@ remembers
 // %% [markdown]
 // ### Five questions
 //
-// 1. In section 1 the shop kept a list of the orders that it had received. Why did that not help?
+// 1. In section 2 the shop kept a list of the orders that it had received. Why did that not help?
 // 2. Would it help if buyers waited longer before retrying or cancelling?
 // 3. A buyer makes a reservation, and then the buyer's machine fails permanently. What happens to the pieces?
 // 4. A buyer places two identical orders at the same time. How can the shop distinguish them from one order that was duplicated?

@@ -45,12 +45,12 @@ public final class EntityFigures {
                         + "the responses return in the same way")
                 .role("order-7", "entity, machine A").role("tables", "entity, machine B")
                 .role("chairs", "entity, machine C")
-                .role("routing", "scale-aware layer").holds("routing", "key → machine")
+                .role("routing", "finds the machine").holds("routing", "key → machine")
                 .holds("order-7", "3 tables, 3 chairs")
                 .holds("tables chairs", "stock, reservations")
                 .arrow("order-7", "routing", "two Reserves", "One local transaction stores "
                         + "the order and two messages, addressed to keys.")
-                .arrow("routing", "tables", "Reserve", "The lower layer finds the machine. "
+                .arrow("routing", "tables", "Reserve", "The routing layer finds the machine. "
                         + "A second transaction sets tables aside.")
                 .arrow("routing", "chairs", "Reserve",
                         "A third transaction, independent of the second, sets chairs aside.");
