@@ -9,6 +9,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.CartGroups.*;
 import static distsys.figures.DynamoFigures.*;
 import static distsys.figures.DynamoShop.*;
 import distsys.Sketch;
@@ -31,7 +32,7 @@ bookComesBack()
 // |---|---|
 // | **Time** | @reading · exercise 25–45 min · the assigned reading 60 min |
 // | **Needs** | [14](../1-the-problem/14-failure-modes.ipynb): quorums · [15](../1-the-problem/15-time-and-clocks.ipynb): vector clocks · [30](../3-gossip/30-epidemics.ipynb): anti-entropy · [50](50-consistency-models.ipynb): linearizability · [52](52-cap-and-pacelc.ipynb): CAP |
-// | **Goals** | find a key's replicas; tell whether two versions conflict; choose N, R and W, and explain what they guarantee; explain how replicas catch up |
+// | **Goals** | find a key's replicas; tell whether two versions conflict; choose R and W, or Cassandra's consistency levels, and explain what they guarantee; explain how replicas catch up |
 // | **Assumptions** | network: delays, losses, partitions · processes: may be unreachable, but keep their data · timing: timeouts, which may be wrong |
 //
 // ## 1 · The book comes back
@@ -163,31 +164,12 @@ grade("56-versions", MyVersions.class)
 // %% [markdown]
 // ## 3 · Two writes through one server: dots
 //
-// Ann's phone and laptop used different coordinators. What if they use the same one? Suppose that both have read the cart with the book,
-// and both write through A. The laptop adds a lamp, and then the phone adds tea.
-
-// %%
-var lamp = new Version("book, lamp", "A", 2, book.clock());
-var tea = new Version("book, tea", "A", 3, book.clock());
-versionGraph("Does the lamp survive a comparison of vectors?", book, lamp, tea)
-
-// %% [markdown]
-// The history forks as before, but this time the vectors hide it, and we lose an acknowledged write. The tea got `[A,3]` only because it
-// was A's third write. Yet that vector also claims to include A's second, the lamp, which the phone never saw.
+// What if the laptop and the phone both read `[A,1]`, and both write through A? Their versions get `[A,2]` and `[A,3]`, so the second seems
+// to supersede the first, which its writer never saw.
 //
-// One counter is doing two jobs: it says which write this is, and what its writer had seen. So let's store the two facts separately. The
-// write's own server and number are called its *dot*, and the dot together with the unchanged context is a **dotted version vector**.
-//
-// | version | dot: which write is this? | context: what had its writer seen? |
-// |---|---|---|
-// | lamp | A's write 2 | `[A,1]` |
-// | tea | A's write 3 | `[A,1]` |
-//
-// Now **a version is discarded only if the writer of another version had seen its dot**. The tea's writer had seen only A's write 1, so the
-// lamp stays, and the two are siblings. Dots came after the Dynamo paper; the open-source store Riak uses them, and so does our `Server`.
-//
-// A context, though, is still a plain vector, and cannot say "write 3 but not write 2". A client that read only the tea would get `[A,3]`,
-// and its next write would discard the lamp unseen. So a server must always pass on *all* its versions of a key.
+// So a version stores two facts separately: its own server and number, called its *dot*, and its writer's unchanged context. Together they
+// are a **dotted version vector**, and **a version is discarded only if the writer of another version had seen its dot**. Here both
+// contexts are `[A,1]`, which covers neither write 2 nor write 3, so both versions stay.
 //
 // ### Stage 2: siblings
 //
@@ -203,70 +185,73 @@ grade("56-versions", MyVersions.class)
 // %% [markdown]
 // ## 4 · Which servers store a key: the ring and the preference list
 //
-// Why is Ann's cart on A, B and C? Dynamo has hundreds of servers, and no master to ask where a key is, so each server must be able to work
-// that out. The obvious formula is `hash(key) % servers`. But when five servers become six, five keys in six get a different remainder, and
-// nearly all the data must move.
+// Dynamo has hundreds of servers, and no master to ask where a key is, so each server must be able to work that out. The obvious formula is
+// `hash(key) % servers`. But when five servers become six, five keys in six get a different remainder, and must move.
 //
-// Instead, imagine the hash values, say 0 to 99, bent into a circle, the **ring**. Each server gets a position on it. If Ann's cart hashes
-// to 7, we start there and walk clockwise, and meet A, B, C, D and E. This order is the key's **preference list**. The first N servers on
-// it are the replicas, and the others can act as substitutes when a replica is unreachable. Move the key with the slider, and watch the
-// roles change.
+// Instead, imagine the hash values, say 0 to 99, bent into a circle, the **ring**. Each server gets a position on it. We start at a key's
+// hash and walk clockwise, and the order in which we meet the servers is the key's **preference list**. The first N on it are the replicas.
+// Below, F has just joined five other servers.
 
 // %%
-List<String> replicas(int key, SortedMap<Integer, String> ring) {
-    var walk = new ArrayList<>(ring.tailMap(key).values());    // clockwise to 99,
-    walk.addAll(ring.headMap(key).values());                   // and on from 0
-    return walk.subList(0, 3);
+List<String> preferenceList(int hash, SortedMap<Integer, String> ring) {
+    var walk = new ArrayList<>(ring.tailMap(hash).values());   // clockwise to 99,
+    walk.addAll(ring.headMap(hash).values());                  // and on from 0
+    return walk;
 }
-growTheRing((key, ring) -> replicas(key, ring))
+growTheRing((hash, ring) -> preferenceList(hash, ring))
 
 // %% [markdown]
-// What have we gained? Suppose that a new server F joins at 10. Ann's walk now meets F, A and B, so one copy of her cart moves, from C to
-// F. A key whose walk ends before it reaches F is not affected at all. On average only a sixth of the copies move, and all of them move to
-// the newcomer. This way of placing keys is **consistent hashing**, which has nothing to do with CAP's consistency.
+// F takes over only the keys just before it, and all the others stay where they are. Switch to `hash % servers`, and keys move even between
+// servers that were there all along. Then go back to the ring, choose three copies, and remove a server: which servers take over its keys?
+// This way of placing keys is **consistent hashing**, which has nothing to do with CAP's consistency.
 //
 // One weakness remains. Some servers get much longer stretches of the ring than others, and when a server fails, its whole load falls on
 // its few neighbours. So Dynamo gives each server many positions, called **virtual nodes**. The stretches then even out, and a failed
 // server's load is shared by many different neighbours.
 //
-// ## 5 · What R and W guarantee
+// ## 5 · What R and W guarantee: ONE, QUORUM and ALL
 //
-// Ann adds the book, and her write is acknowledged. Will Bob see it if he now reads the cart? In the worst case, her write has reached only
-// the first W replicas, and his read hears only from the last R. Here are these two groups for W = 2 and R = 1.
-
-// %% jupyter={"source_hidden": true}
-// Drawing: the worst case for N = 3, R = 1 and W = 2
-worstCase(3, 1, 2)
-
-// %% [markdown]
-// Ann's write was acknowledged without C, and C is the only replica that Bob hears from, so his read is stale. Now let him wait for one
-// more reply.
+// **Cassandra**, a widely used descendant of Dynamo, lets each request choose its own R or W, as a **consistency level**. `ONE` waits for
+// one replica, `QUORUM` for a majority of the N, and `ALL` for all of them.
+//
+// Ann adds the book at `QUORUM`, and Bob then reads at `ONE`. Raise his level to `QUORUM`, and try to make him miss the book again.
 
 // %%
-int replicas = 3, toRead = 2, toWrite = 2;         // N (up to 6), R, W
-worstCase(replicas, toRead, toWrite)
+writeThenRead((r, w) -> new Server(3, r, w))       // runs each case on three servers
 
 // %% [markdown]
-// Only one replica lacks the book, so any two must include one that has it. Bob's coordinator, which the picture leaves out, gets both
-// carts, sees from their vectors which is newer, and returns the book. In general, at most N − W replicas lack an acknowledged write, so a
-// read must hear from more than that. This gives **R + W > N**, the overlapping quorums of [lesson
-// 14](../1-the-problem/14-failure-modes.ipynb). *Try it:* with five replicas and W = 2, how large must R be?
+// You can make a request fail, but you cannot hide an acknowledged write from him. At most N − W replicas lack it, so a read that hears
+// from more than that must find it. This gives **R + W > N**, the overlapping quorums of [lesson
+// 14](../1-the-problem/14-failure-modes.ipynb).
 //
-// Why not just write to all three, and read from one? Because a single unreachable replica would then block every write. With three
-// replicas, only (N, R, W) = (3, 2, 2) has the overlap and lets both reads and writes continue while one is down, so it is the usual
-// choice. It also never waits for the slowest replica, which mattered to Amazon: it judged a service by its slowest requests, at the 99.9th
-// percentile.
+// Writing at `ALL` and reading at `ONE` overlaps too, but untick one of Ann's replicas, and her write fails. With three replicas, only
+// `QUORUM` for both has the overlap and keeps working while one is down, so it is the usual choice. It also never waits for the slowest
+// replica.
 //
 // Even so, the store is not linearizable, because our argument covers only *acknowledged* writes. While a write has reached only A, one
 // read may hear from A and B and return it, and a later read may hear from B and C and miss it. Lesson 50's ABD prevents that by writing
 // back before it responds, but Dynamo does not.
 //
-// ## 6 · Sloppy quorums and hinted handoff
+// ## 6 · Cassandra lets the last writer win
 //
-// Now suppose that a partition separates A from both B and C. With W = 2, Ann's write would fail, although D and E are healthy and within
-// reach. That is just what Amazon wanted to avoid. So A goes further down the preference list, to the first N servers that it *can* reach,
-// and counts their replies instead. Reads do the same. This is a **sloppy quorum**, whereas a *strict* one counts only the key's own
-// replicas.
+// Cassandra has no version vectors and no siblings. Each write carries a timestamp, and a replica keeps the value with the highest one, so
+// the application never has to merge. Does a quorum make that safe? Here are Ann's laptop and phone again, and both write at `QUORUM`. Try
+// to get both writes acknowledged without losing the lamp.
+
+// %% jupyter={"source_hidden": true}
+// Drawing: two concurrent writes, on replicas that keep the latest version or siblings
+twoWriters()
+
+// %% [markdown]
+// No choice of replicas helps. The quorums do overlap, but a replica that gets both carts discards one, and no client sees an error. Switch
+// to siblings, and it keeps both. **A quorum finds the latest write; it does not merge concurrent ones.** Cassandra compares timestamps for
+// each column of each row, so the cure is to give every item its own row.
+//
+// ## 7 · Sloppy quorums and hinted handoff
+//
+// Now suppose that a partition separates A from both B and C. In Cassandra, a write at `QUORUM` through A fails, because its quorums are
+// *strict*: only the key's own replicas count. But Amazon wanted to accept every write. So in Dynamo, A goes further down the preference
+// list, to the substitutes D and E, and counts their replies instead. Reads do the same. This is a **sloppy quorum**.
 //
 // But what if Bob is on the other side of the partition?
 
@@ -282,9 +267,9 @@ sloppyQuorum()
 // *hint*. D keeps the write apart from its own data, and keeps trying to deliver it. Once the partition heals, it hands the write to B and
 // deletes its own copy, and E does the same for C. After this **hinted handoff**, Bob finds the book.
 //
-// ## 7 · The whole protocol
+// ## 8 · The whole protocol
 //
-// Here are the pieces together, with two more ways for a replica to catch up.
+// Here are Dynamo's pieces together, with two more ways for a replica to catch up.
 //
 // 1. The client sends its request to a reachable server near the top of the key's preference list, which coordinates it.
 // 2. For a write, the coordinator creates a version from the client's context and its own next number. It sends all its versions of the key
@@ -300,11 +285,6 @@ sloppyQuorum()
 // Can handoff, read repair and anti-entropy get in each other's way? No, because all three just send versions, and what the receiver keeps
 // does not depend on their order or on duplicates. So once writes stop and partitions heal, all replicas end up with the same siblings: the
 // store is eventually consistent.
-//
-// The main cost falls on the programmer, who must write a merge for every kind of value, or else settle for last writer wins.
-// **Cassandra**, a widely used descendant of Dynamo, kept the ring and the repairs, but always lets the last writer win. So a concurrent
-// write like Ann's lamp, or one stamped by a slow clock, can silently vanish. Its quorums are strict, and each request chooses its own R or
-// W.
 //
 // ### Stage 3: replicas meet
 //
@@ -324,6 +304,7 @@ grade("56-versions", MyVersions.class)
 // 1. **Track what a writer had seen, not when it wrote.** Version vectors detect conflicts; the application resolves them.
 // 2. **Consistent hashing places keys without a master,** and moves few of them when servers change.
 // 3. **R + W > N rules out stale reads only with strict quorums.** Sloppy quorums trade that for availability, and repair later.
+// 4. **Last writer wins loses concurrent writes,** at any consistency level.
 //
 // Test yourself, and then try [the reading](#The-reading).
 //
@@ -410,7 +391,7 @@ distsys.problems.Problems.named("siblings", 56)
 partsOfDynamo()
 
 // %% [markdown]
-// Let's follow one write with (3, 2, 2). Ann has read her cart and changed it, and its key hashes to 7, as in section 4.
+// Let's follow one write with (3, 2, 2). Ann has read her cart and changed it, and its key hashes to 7 on section 4's ring, before F joins.
 //
 // 1. Her client walks the ring from 7, and gets the preference list A, B, C, D, E. It sends `Put` to A, which becomes the coordinator. (A
 //    client that does not know the ring can send it to any server, which forwards it.)
@@ -446,9 +427,27 @@ figure.logBook()
 //
 // Only the comparison of each entry matters, and not the sum: `[A,9][B,1]` and `[A,1][B,2]` are concurrent too.
 //
+// ### Why a version needs a dot
+//
+// Here is section 3's case. The laptop and the phone have both read the cart with the book, and both write through A. The laptop adds a
+// lamp, and then the phone adds tea.
+
+// %%
+var lamp = new Version("book, lamp", "A", 2, book.clock());
+var tea = new Version("book, tea", "A", 3, book.clock());
+versionGraph("Does the lamp survive a comparison of vectors?", book, lamp, tea)
+
+// %% [markdown]
+// The history forks, but the vectors hide it, and we lose an acknowledged write. One counter is doing two jobs: it says which write this
+// is, and what its writer had seen. Dots separate the two. They came after the Dynamo paper; the open-source store Riak uses them, and so
+// does our `Server`.
+//
+// A context, though, is still a plain vector, and cannot say "write 3 but not write 2". A client that read only the tea would get `[A,3]`,
+// and its next write would discard the lamp unseen. So a server must always pass on *all* its versions of a key.
+//
 // ### Every R and W in one run
 //
-// Section 5 drew the worst case. In this run, only C misses a write, and Ann then reads through C.
+// In this run, only C misses a write, and Ann then reads through C.
 
 // %%
 Run<?> readAfterWrite(int r, int w) {
@@ -628,7 +627,7 @@ var strict = five(() -> new Coordinator(3, 2, 2)).client("Ann", c -> {
 strict.logBook()
 
 // %% [markdown]
-// Ann's write fails, because `Coordinator` uses strict quorums. Let's add section 6's sloppy quorum and hinted handoff. After 50 ms,
+// Ann's write fails, because `Coordinator` uses strict quorums. Let's add section 7's sloppy quorum and hinted handoff. After 50 ms,
 // `followUp` asks one substitute for each replica that has not replied.
 
 // %%
@@ -902,17 +901,12 @@ reveal(question, mainCause(Dynamo::new, 100, 5))
 //
 // ### Cassandra, simulated and real
 //
-// What became of this design? Cassandra, first built for searching Facebook's inboxes, took Dynamo's ring, replication and gossip. Its
-// values are rows with named columns, as in Bigtable (lesson 23). Today's version differs from Dynamo in three ways that matter here.
+// Cassandra, first built for searching Facebook's inboxes, took Dynamo's ring, replication and gossip. Its values are rows with named
+// columns, as in Bigtable (lesson 23). Its coordinator keeps hints for unreachable replicas too, but a hint does not count towards W,
+// except at the special level `ANY`.
 //
-// **Each request chooses its R or W**, as a *consistency level*: `ONE`, `QUORUM` (a majority of the N replicas) or `ALL`.
-//
-// **These quorums are strict.** The coordinator keeps hints for unreachable replicas, but a hint does not count towards W, except at the
-// special level `ANY`.
-//
-// **There are no siblings.** Each write to a column carries a timestamp, and the highest one wins: *last writer wins*. The application
-// never has to merge, but one of two concurrent writes is silently discarded. Worse, "last" depends on clocks. Here Ann writes 1, waits for
-// the acknowledgement, and writes 2 through a server with a different clock.
+// In section 6, last writer wins lost one of two concurrent writes. It can even lose a write that really was the last, because "last"
+// depends on clocks. Here Ann writes 1, waits for the acknowledgement, and writes 2 through a server with a different clock.
 
 // %%
 int skew = 50;                                     // ms by which clocks may differ
@@ -1050,7 +1044,6 @@ real.stop();
     assert said.apply(cart).contains("wrote []") && said.apply(cart).contains("sees [book, lamp]") : said.apply(cart);
     var carts = ((Server) cart.node(B)).versions("cart").stream().map(v -> v.clock().toString()).sorted().toList();
     assert carts.equals(List.of("[A,1][B,1]", "[A,2]")) : carts;
-    assert growTheRing((key, ring) -> replicas(key, ring)).text().contains("They went only to F") : "the ring";
     assert Stream.of(book, phone, laptop, merged, lamp, tea).map(v -> "" + v.clock()).toList()
             .equals(List.of("[A,1]", "[A,2]", "[A,1][B,1]", "[A,3][B,1]", "[A,2]", "[A,3]")) : "the vectors in the text";
     assert merged.seen().toString().equals("[A,2][B,1]") && Seen.of(List.of(lamp, tea)).toString().equals("[A,3]") : "the contexts";
@@ -1083,11 +1076,7 @@ real.stop();
         if (r < 3) servers = servers.partition(ms(25), ms(45), IntStream.range(0, 3 - r).toArray());
         var worst = servers.run(ms(45));
         assert worst.sent("PutOk") == 1 && whatBobSaw(worst).equals(r + w > 3 ? "Bob reads: book" : "Bob reads: nothing") : r + ", " + w;
-        assert worstCase(3, r, w).text().contains(r + w > 3 ? "must meet" : "can miss") : r + ", " + w;
     }
-    assert Stream.of(worstCase(7, 4, 3), worstCase(3, 2, 4), worstCase(3, 0, 2))
-            .allMatch(picture -> drawn.apply(picture).contains("Choose N")) : "no verdict on a setting that cannot be drawn";
-    assert worstCase(5, 3, 2).text().contains("can miss") && worstCase(5, 4, 2).text().contains("must meet") : "five replicas";
     assert IntStream.range(0, 30).filter(hash -> hash % 5 != hash % 6).count() == 25 : "five keys in six";
     for (int r = 1; r <= 3; r++) for (int w = 1; w <= 3; w++) {
         assert outcome(readAfterWrite(r, w)).startsWith(w == 3 ? "write not" : r == 1 ? "STALE" : "sees") : r + ", " + w;
@@ -1123,7 +1112,7 @@ real.stop();
 
     assert whatBobSaw(away).equals("Bob reads: nothing, then book") : whatBobSaw(away);
     assert away.logBook().lines().getFirst().text().equals("write acknowledged") && away.sent("Handoff") == 2 : "acknowledged first";
-    var duringCut = sloppy(2_000);                 // section 6's picture
+    var duringCut = sloppy(2_000);                 // section 7's picture
     for (int i = 0; i < 5; i++) assert duringCut.node(i) instanceof Sloppy s && s.versions.size() == (i == A ? 1 : 0)
             && s.hints.keySet().toString().equals(i == 3 ? "[B]" : i == 4 ? "[C]" : "[]") : i;
     for (int i = 0; i < 5; i++) assert away.node(i) instanceof Sloppy s && s.hints.isEmpty() && s.versions.size() == (i < 3 ? 1 : 0) : i;
@@ -1139,6 +1128,53 @@ real.stop();
     assert late.hits() > 50 && late.hits() < 85 : late;
     assert said.apply(timedOut).contains("write timeout") && said.apply(timedOut).contains("sees [book]") : said.apply(timedOut);
     assert Math.round(8 * Math.log(10)) == 18;
+}
+
+// %% tags=["check"]
+{
+    class Hand {                                   // drives a picture as a reader does
+        final distsys.see.interactive.States states;
+        int at;
+        Hand(distsys.see.interactive.Interactive<?> picture) { states = picture.states(); at = states.start(); }
+        distsys.see.interactive.Control control(String name) {
+            return states.controls(at).stream().filter(c -> c.name().contains(name)).findFirst().orElseThrow();
+        }
+        Hand press(String name, int option) { at = control(name).targets().get(option); return this; }
+        void tick(String actor, int bits) {
+            for (int i = 0; i < 3; i++) {
+                String name = actor + ": " + "ABC".charAt(i);
+                if (control(name).value() != (bits >> i & 1)) press(name, 0);
+            }
+        }
+        String says() { return states.caption(at).text(); }
+    }
+    var ring = new Hand(growTheRing((hash, servers) -> preferenceList(hash, servers)));
+    assert ring.says().contains("2 of 12 copies") && ring.says().contains("only to F") : ring.says();
+    assert ring.press("placed by", 1).says().matches(".* 10 of 12 .*went to A.*") : ring.says();
+    assert ring.press("placed by", 0).press("copies", 1).says().contains("only to F") : ring.says();
+    assert ring.press("server B", 0).says().contains("went to C, D and E") : ring.says();
+
+    var levels = new Hand(writeThenRead((r, w) -> new Server(3, r, w)));
+    assert levels.says().contains("A stale read") : levels.says();
+    for (int r = 1; r <= 3; r++) for (int w = 1; w <= 3; w++) {
+        levels.press("(R)", r - 1).press("(W)", w - 1);
+        boolean canMiss = false;
+        for (int ann = 0; ann < 8; ann++) for (int bob = 0; bob < 8; bob++) {
+            levels.tick("Ann", ann);
+            levels.tick("Bob", bob);
+            canMiss |= levels.says().contains("stale");
+            assert levels.says().contains("fails") == (Integer.bitCount(ann) < w || Integer.bitCount(bob) < r) : levels.says();
+        }
+        assert canMiss == r + w <= 3 : r + ", " + w;
+    }
+
+    var writers = new Hand(twoWriters());
+    assert writers.says().contains("The lamp is lost") && writers.says().contains("Both writes had a quorum") : writers.says();
+    for (int store = 0; store < 2; store++) for (int first : List.of(3, 5, 6, 7)) for (int second : List.of(3, 5, 6, 7)) {
+        writers.press("keeps", store).tick("laptop", first);
+        writers.tick("phone", second);
+        assert writers.says().contains(store == 0 ? "The lamp is lost" : "returns both") : writers.says();
+    }
 }
 
 // %% tags=["check"] without="RULE 1"

@@ -17,28 +17,29 @@ import distsys.see.Chart;
 import distsys.see.Grid;
 import distsys.see.SpaceTime;
 import distsys.see.Timeline;
+import distsys.see.interactive.KeyRing;
+import distsys.see.interactive.Setting;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.MessageText;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
-import distsys.see.interactive.KeyRing;
-import java.util.SortedMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The pictures of "Dynamo and Cassandra". */
 public final class DynamoFigures {
+
+    private static final String PLACED_BY = "placed by", COPIES = "copies per key";
 
     private DynamoFigures() {}
 
@@ -98,75 +99,35 @@ public final class DynamoFigures {
         return graph.follow("book", "lamp", "tea");
     }
 
-    private static double across(double at, double radius) {
-        return radius * StrictMath.sin(at * Math.PI / 50);
-    }
-
-    private static double up(double at, double radius) {
-        return radius * StrictMath.cos(at * Math.PI / 50);
-    }
-
-    /** Draws an arc, or a spoke. */
-    private static void stroke(Chart drawing, String name,
-            double from, double fromRadius, double to, double toRadius) {
-        double[] xs = new double[101];
-        double[] ys = new double[101];
-        for (int i = 0; i <= 100; i++) {
-            double at = from + (to - from) * i / 100;
-            double radius = fromRadius + (toRadius - fromRadius) * i / 100;
-            xs[i] = across(at, radius);
-            ys[i] = up(at, radius);
-        }
-        drawing.line(name, xs, ys);
-    }
-
     /** Six servers and twelve keys, placed by a walk around the ring or by a remainder. */
     public static KeyRing growTheRing(
-            BiFunction<Integer, SortedMap<Integer, String>, List<String>> walk) {
-        var servers = Map.of(18, "A", 36, "B", 56, "C", 74, "D", 92, "E", 10, "F");
-        var keys = List.of(0, 5, 23, 27, 31, 43, 50, 61, 68, 80, 85, 97);
-        return KeyRing.of(servers, keys, (key, present, setting) -> setting.index("placed by") == 0
-                        ? walk.apply(key, present) : byRemainder(key, present))
-                .atLeast(3).choice("placed by", "the ring", "hash % servers")
+            BiFunction<Integer, SortedMap<Integer, String>, List<String>> preferenceList) {
+        var servers = Map.of(19, "A", 36, "B", 56, "C", 74, "D", 90, "E", 5, "F");
+        var keys = List.of(12, 25, 30, 42, 46, 50, 62, 68, 80, 84, 95, 99);
+        return KeyRing.of(servers, keys, (key, present, setting) -> {
+                    var order = setting.index(PLACED_BY) == 0 ? preferenceList.apply(key, present)
+                            : byRemainder(key, present);
+                    return order.subList(0, Integer.parseInt(setting.choice(COPIES)));
+                })
+                .atLeast(3).choice(PLACED_BY, "the ring", "hash % servers").choice(COPIES, "1", "3")
+                .rule(DynamoFigures::placementRule)
                 .title("Which copies move when a server joins or leaves?")
-                .subtitle("Each key has three copies. Click a server to add or remove it.");
+                .subtitle("The dots are keys, at their hashes. "
+                        + "Click a server to add or remove it.");
+    }
+
+    private static String placementRule(Setting setting) {
+        boolean isSingle = setting.index(COPIES) == 0;
+        if (setting.index(PLACED_BY) == 0) {
+            return "A key goes to the next " + (isSingle ? "server" : "3 servers") + " clockwise";
+        }
+        return "With n servers, key k goes to server k % n (A is 0)"
+                + (isSingle ? "" : ", and the next 2");
     }
 
     private static List<String> byRemainder(int key, SortedMap<Integer, String> ring) {
         List<String> names = ring.values().stream().sorted().toList();
         return Stream.of(0, 1, 2).map(copy -> names.get((key + copy) % names.size())).toList();
-    }
-
-    /** A write to the first W of N replicas, and then a read from the last R. */
-    public static Sketch worstCase(int n, int r, int w) {
-        String setting = "N = %d, R = %d, W = %d".formatted(n, r, w);
-        if (n > 6 || Math.min(r, w) < 1 || Math.max(r, w) > n) {
-            return sketch("Choose N up to 6, and R and W from 1 to N", "Ann", "Bob")
-                    .icon("Ann Bob", "person").subtitle(setting);
-        }
-        var replicas = List.of("A", "B", "C", "D", "E", "F").subList(0, n);
-        var written = replicas.subList(0, w);
-        var asked = replicas.subList(n - r, n);
-        var both = asked.stream().filter(written::contains).toList();
-        String title = both.isEmpty() ? "R + W ≤ N: the read can miss the write"
-                : "R + W > N: the read must meet the write";
-        var drawing = sketch(title, "Ann", String.join(" ", replicas), "Bob")
-                .icon("Ann Bob", "person").follow("book").subtitle(setting);
-        for (String replica : replicas) {
-            drawing = drawing.holds(replica, written.contains(replica) ? "book" : "empty");
-        }
-        for (String replica : written) {
-            drawing = drawing.arrow("Ann", replica, "write book", replica + " stores Ann's write.");
-        }
-        for (String replica : asked) {
-            drawing = drawing.arrow(replica, "Bob", both.contains(replica) ? "book" : "empty",
-                    "Bob's read hears from " + replica + ".");
-        }
-        if (both.isEmpty()) {
-            return drawing.holds("Bob", "empty")
-                    .violation("Bob", "Stale: no replica is in both groups");
-        }
-        return drawing.holds("Bob", "book").mark("book", both.getFirst() + " is in both groups");
     }
 
     /** A write goes to substitutes, and a read misses it. */
