@@ -9,7 +9,10 @@
 // %% tags=["setup"]
 import static distsys.Lab.*;
 import static distsys.figures.ByzantineFigures.*;
+import static distsys.figures.GeneralsBoard.*;
+import static distsys.figures.GeneralsBoard.Order.*;
 import distsys.algo.byzantine.*;
+import distsys.figures.GeneralsBoard;
 import distsys.see.Grid;
 import distsys.see.StateTimeline;
 
@@ -17,7 +20,7 @@ lesson("17-byzantine-generals", "0.1")
 
 // %% tags=["recorded"]
 // Recorded: lieutenants who do as they are told
-draw(cluster(4, () -> (General) new General(RETREAT, Map.of("commander to L1", ATTACK)) {
+draw(cluster(4, () -> (Scripted) new Scripted(RETREAT, Map.of("commander to L1", ATTACK)) {
     @Override void accept(Order order) { values.putIfAbsent(commander(), order); }
     @Override void decide() { decision = values.get(commander()); }
 }).names("commander", "L1", "L2", "L3").latency(constant(ms(5))).run()).title("One lie, and L1 attacks alone")
@@ -25,8 +28,8 @@ draw(cluster(4, () -> (General) new General(RETREAT, Map.of("commander to L1", A
 
 // %% [markdown]
 // Each lane is a general. No node crashed and no message was lost, yet the army is split. The same can happen
-// in an aircraft, when a faulty sensor gives each flight computer a different reading. We will find an algorithm that prevents it, and
-// prove how many nodes it needs.
+// in an aircraft, when a faulty sensor gives each flight computer a different reading. You will play the traitor, and find out how
+// many nodes it takes to stop you.
 //
 // | | |
 // |---|---|
@@ -44,31 +47,101 @@ draw(cluster(4, () -> (General) new General(RETREAT, Map.of("commander to L1", A
 //
 // A traitor is a node with the worst of lesson 14's failure modes, a **Byzantine failure**. He can do anything: stay silent, lie, or
 // conspire with other traitors. In particular, he can **equivocate**, which means telling different generals different things. We want two
-// **interactive consistency** conditions:
+// conditions to hold, which together are called **interactive consistency** (IC):
 //
 // - **IC1, agreement.** All loyal lieutenants decide on the same order.
 // - **IC2, validity.** If the commander is loyal, they decide on the order that he sent.
 //
 // Either is easy alone: "always retreat" gives agreement, and "do as you are told" gives validity. Nothing is demanded of traitors, nor do
 // we have to unmask them.
-//
-// Take three generals, one of them a traitor. Two against one should be enough. The lieutenants L1 and L2 cannot trust the commander, so
-// each tells the other what he was told. Here are two evenings with different traitors. Watch what L1 receives.
 
-// %% tags=["recorded"]
-// Recorded: evening 1
-draw(siege(3, ATTACK, Map.of("L2 to L1", RETREAT))).between(ms(0), ms(13)).title("Evening 1: L2 misquotes a loyal commander")
-
-// %% tags=["recorded"]
-// Recorded: evening 2
-draw(siege(3, ATTACK, Map.of("commander to L2", RETREAT))).between(ms(0), ms(13))
-        .title("Evening 2: the commander lies, and L1 sees no difference")
+// %%
+var oneTraitor = "One general may be a traitor. How many generals must there be, "
+        + "including the commander, to guarantee agreement and validity?";
+predict(oneTraitor, "", "3", "4", "5", "no number is enough")
 
 // %% [markdown]
-// L1 receives exactly the same messages on both evenings: they are **indistinguishable** to him, so he must decide the same on both. Add a
-// third evening, on which a loyal commander orders a retreat and L1 lies about it. L2 cannot tell that one from the second.
+// ### Relay, then vote
 //
-// | evening | traitor | L1 hears (order, report) | L2 hears (order, report) | consequence |
+// The lieutenants cannot trust the commander, so they compare notes. Their messages are **oral**: you know who is speaking, but you cannot
+// check what he claims to have heard. The algorithm is called **OM(1)**, for oral messages and one traitor:
+//
+// 1. In round 1 the commander sends his order to every lieutenant.
+// 2. In round 2 each lieutenant **relays** the order that he received to every other lieutenant.
+// 3. Each lieutenant now holds one value per lieutenant: the order that he received himself, and the others' relays. He decides on their
+//    **majority**, the value that more than half of them have. A tie means *retreat*.
+//
+// Here is a loyal general. An `Order` is `ATTACK` or `RETREAT`, and travels in a `Command` or a `Relay`. `peers()` lists the other
+// generals, and `size()` counts them all, so there are `size() - 1` lieutenants.
+
+// %%
+class General extends Node<Object> {
+    final Map<NodeId, Order> values = new TreeMap<>();         // by sender
+    Order decision;
+
+    NodeId commander() { return members().getFirst(); }
+
+    @Override protected void start() {
+        if (id().equals(commander())) broadcast(new Command(ATTACK));
+    }
+    @Override protected void receive(NodeId from, Object msg) {
+        if (msg instanceof Command(Order order)) accept(order);
+        if (msg instanceof Relay(Order order)) values.putIfAbsent(from, order);
+        if (values.size() == size() - 1) decide();
+    }
+    void accept(Order order) {
+        if (values.containsKey(commander())) return;
+        values.put(commander(), order);
+        for (NodeId to : peers()) {
+            if (to.equals(commander())) continue;
+            relay(to, order);                          // RULE 1: relay the order
+        }
+    }
+    void relay(NodeId to, Order order) { send(to, new Relay(order)); }
+    void decide() {
+        int attacks = Collections.frequency(values.values(), ATTACK);
+        Order majority = 2 * attacks > size() - 1 ? ATTACK : RETREAT;
+        decision = values.get(commander());            // without rule 2: just obey
+        decision = majority;                           // RULE 2: the majority decides
+    }
+}
+
+// %% jupyter={"source_hidden": true}
+// The boards below show what each general has heard and decided
+var boards = new GeneralsBoard<General>(g -> g.values, g -> g.decision);
+
+// %% [markdown]
+// ## 2 · Three generals
+//
+// Two loyal generals against one traitor should be enough. On the first evening, the traitor is the lieutenant L2, and you play him. Choose
+// what to tell L1, deliver the messages, and watch L1's card.
+
+// %% jupyter={"source_hidden": true}
+// Level: Three generals, and you are L2
+boards.misquote(General::new)
+
+// %% [markdown]
+// If you report *retreat*, L1 sees a tie and disobeys a loyal commander, which violates validity. The repair seems obvious: in a tie,
+// believe the commander. With only two values, that means that a lieutenant always follows his own order.
+
+// %%
+class Trusting extends General {
+    @Override void decide() { decision = values.get(commander()); }
+}
+
+// %% [markdown]
+// So on the second evening, play the commander. When you have won, compare L1's card with his card on the board above.
+
+// %% jupyter={"source_hidden": true}
+// Level: Three generals, and you are the commander
+boards.equivocate(Trusting::new)
+
+// %% [markdown]
+// L1 receives exactly the same messages on both evenings: they are **indistinguishable** to him, so whatever his rule is, he must decide
+// the same on both. Add a third evening, on which a loyal commander orders a retreat and L1 lies about it. L2 cannot tell that one from the
+// second.
+//
+// | evening | traitor | L1 hears (order, relay) | L2 hears (order, relay) | consequence |
 // |---|---|---|---|---|
 // | 1 | L2 | **attack, retreat** | | L1 must attack, by IC2 |
 // | 3 | L1 | | **retreat, attack** | L2 must retreat, by IC2 |
@@ -83,194 +156,60 @@ draw(siege(3, ATTACK, Map.of("commander to L2", RETREAT))).between(ms(0), ms(13)
 // **With three generals and one traitor there is no solution**, as long as a lieutenant cannot prove what he was told.
 
 // %% [markdown]
-// ## 2 · How it works
+// ## 3 · Four generals
 //
-// ### The assumptions
-//
-// Every general can send directly to every other, and we assume three things.
-//
-// | assumption | without it |
-// |---|---|
-// | **A1.** Every message is delivered unchanged. | A traitor could disturb what two loyal generals tell each other. |
-// | **A2.** The receiver knows who sent it. | One traitor could pose as all the other generals. |
-// | **A3.** A missing message can be detected. | A silent traitor could make the others wait forever. |
-//
-// Such messages are called **oral**: you know who is speaking, but you cannot check what he claims to have heard. For A3, the generals work
-// in **synchronous rounds**: a round has a deadline by which all its messages have arrived. A missing message counts as a fixed
-// **default**, *retreat*, so silence is just one more lie.
-//
-// ### One traitor: relay, then vote
-//
-// With three generals, L1 had one word against another. A fourth general breaks the tie. The algorithm is called **OM(1)**, for oral
-// messages and one traitor:
-//
-// 1. In round 1 the commander sends his order to every lieutenant.
-// 2. In round 2 each lieutenant **relays** the order that he received to every other lieutenant.
-// 3. Each lieutenant now holds one value per lieutenant: the order that he received himself, and the others' relays. He decides on their
-//    **majority**, the value that more than half of them have. A tie means *retreat*.
-//
-// In Java, a lieutenant's state is the map `values`. Every message passes through `say`, where a traitor swaps it. `peers()` lists all
-// the other generals, and `size()` counts them all, so there are `size() - 1` lieutenants.
-// A `case` with `when` matches only if that condition is true; otherwise, the cases below it are tried.
+// With three generals, L1 had one word against another. A fourth general breaks the tie. Go back to the majority vote of `General`, and try
+// your trick again. L1 and L2 already hold different orders, so choose one for L3, deliver everything, and compare the three cards.
 
-// %%
-enum Order { ATTACK, RETREAT }
-Order ATTACK = Order.ATTACK, RETREAT = Order.RETREAT;      // for short
-
-// %%
-class General extends Node<Object> {
-    record Command(Order order) {}         // round 1: "my order is ..."
-    record Relay(Order order) {}           // round 2: "the commander said ..."
-    record Deadline(int round) {}
-
-    final Order plan;                      // the commander's order
-    final Map<String, Order> lies;         // such as "L3 to L1" -> RETREAT
-    final Map<NodeId, Order> values = new TreeMap<>();         // by sender
-    Order decision;
-    boolean traitor;
-
-    General(Order plan, Map<String, Order> lies) { this.plan = plan; this.lies = lies; }
-
-    NodeId commander() { return members().getFirst(); }
-    Order say(Order truth, NodeId to) {
-        return lies.getOrDefault(id() + " to " + to, truth);
-    }
-    @Override protected void start() {
-        traitor = peers().stream().anyMatch(to -> lies.containsKey(id() + " to " + to));
-        if (id().equals(commander())) {
-            for (NodeId to : peers()) send(to, new Command(say(plan, to)));
-        } else {
-            after(ms(7), new Deadline(1));
-            after(ms(14), new Deadline(2));
-        }
-    }
-    @Override protected void receive(NodeId from, Object msg) {
-        switch (msg) {
-            case Command(Order order) when from.equals(commander()) -> accept(order);
-            case Relay(Order order) when !from.equals(commander()) ->
-                    values.putIfAbsent(from, order);
-            case Deadline(int round) when round == 1 -> accept(Order.RETREAT);
-            case Deadline _ -> decide();
-            default -> {}
-        }
-    }
-    void accept(Order order) {
-        if (values.containsKey(commander())) return;   // only the first order counts
-        values.put(commander(), order);
-        for (NodeId to : peers()) {
-            if (to.equals(commander())) continue;
-            send(to, new Relay(say(order, to)));       // RULE 1: relay the order
-        }
-    }
-    void decide() {
-        int attacks = Collections.frequency(values.values(), Order.ATTACK);
-        Order majority = 2 * attacks > size() - 1 ? Order.ATTACK : Order.RETREAT;
-        decision = values.get(commander());            // without rule 2: just obey
-        decision = majority;                           // RULE 2: the majority decides
-    }
-}
+// %% jupyter={"source_hidden": true}
+// Level: Four generals, and you are the commander
+boards.outvoted(General::new)
 
 // %% [markdown]
-// `siege` runs an army of such generals, `decisions` lists what its loyal lieutenants decide, and `draw` shows how they got there.
+// **If the commander is the traitor,** all lieutenants are loyal and relay truthfully. So each ends up with *the same three values*, and
+// computes the same majority. Tell L3 to retreat, and L1 retreats too, although you told him to attack. That gives agreement, and
+// validity demands nothing when the commander is a traitor.
+//
+// **If a lieutenant is the traitor,** two of a loyal lieutenant's three values come from loyal generals, and they outvote any lie. That
+// gives validity, and with it agreement. Here L3 tries what worked for you on the first evening:
 
-// %%
-Run<General> siege(int n, Order order, Map<String, Order> lies) {
-    return cluster(n, () -> new General(order, new TreeMap<>(lies))).names(ranks(n))
-            .latency(constant(ms(5))).run();
-}
-List<Order> decisions(Run<General> run) {
-    return run.nodesOf(General.class).stream()
-            .filter(g -> !g.traitor && g.decision != null)
-            .map(g -> g.decision).toList();
-}
-StateTimeline draw(Run<General> run) {
-    return drawArmy(run, g -> new Mind(g.traitor, g.plan, g.values, g.decision));
-}
-
-// %%
-var lyingLieutenant = siege(4, ATTACK,             // generals, the commander's order
-        Map.of("L3 to L1", RETREAT, "L3 to L2", RETREAT));
-draw(lyingLieutenant)
+// %% tags=["recorded"]
+// Recorded: a lieutenant lies, and is outvoted
+draw(siege(4, ATTACK, Map.of("L3 to L1", RETREAT, "L3 to L2", RETREAT)))
 
 // %% [markdown]
-// **A lieutenant is the traitor.** Follow the arrows that end at L1. He holds *attack* from the commander, *attack* from L2 and
-// *retreat* from L3, so he attacks. So does L2. Two of a loyal lieutenant's three values come from loyal generals, and they outvote any
-// lie. That gives validity (IC2), and with it agreement (IC1).
-//
-// Now let the commander equivocate. Compare the values that the three lieutenants end up with.
+// The lieutenants need not know which of the two cases they are in. To settle your guess, let's try every lie and every order of delivery,
+// with either kind of traitor.
 
 // %%
-var lyingCommander = siege(4, ATTACK, Map.of("commander to L1", RETREAT));
-draw(lyingCommander)
+reveal(oneTraitor, "" + boards.smallestSafeArmy(General::new))
 
 // %% [markdown]
-// **The commander is the traitor.** Then all lieutenants are loyal and relay truthfully. So each ends up with *the same three values*, and
-// computes the same majority. The order that each received directly is in bold:
+// ### What we have assumed
 //
-// | | order sent to L1 | order sent to L2 | order sent to L3 | majority |
-// |---|---|---|---|---|
-// | L1 holds | **retreat** | attack | attack | attack |
-// | L2 holds | retreat | **attack** | attack | attack |
-// | L3 holds | retreat | attack | **attack** | attack |
+// The network is honest: every message is delivered unchanged (the paper's assumption **A1**), and its receiver knows who sent it (**A2**).
+// Otherwise, one traitor could pose as all the other generals.
 //
-// L1 attacks although he was told to retreat. That gives agreement, and validity demands nothing when the commander is a traitor. The
-// lieutenants need not know which of the two cases they are in.
-//
-// With so few messages, we can try everything: either kind of traitor, both orders, and every combination of lies.
-
-// %%
-Violations everyLie(int n) {
-    return tryEveryLie(n, Order.values(),
-            (order, lies) -> decisions(siege(n, order, lies)));
-}
-for (int n : List.of(3, 4)) System.out.println(n + " generals: " + everyLie(n));
-
-// %% [markdown]
-// With three generals OM(1) fails on evening 1: L1 sees a tie and disobeys a loyal commander. With four, no lie does any harm.
-// It takes both rules. Without the relays of rule 1, missing values count as *retreat*, so no lieutenant ever attacks. Without the vote of
-// rule 2, an equivocating commander splits the army:
-
-// %%
-ruleSwitch(2, () -> siege(4, RETREAT, Map.of("commander to L1", ATTACK)))
-        .check("the lieutenants agree", run -> agree(decisions(run)))
-        .show(run -> draw(run))
-
-// %% [markdown]
-// Our model has no lost or late messages. What if the network does lose some? In this run all four generals are loyal, but the order to L1
-// is lost. At the deadline he relays *retreat*, and is outvoted. Click another message to lose it too.
-
-// %%
-var oneLost = lose(siege(4, ATTACK, Map.of()), "commander", "L1");
-oneLost.touch().hide("Deadline").measure("decisions", run -> decisions(run))
-        .check("the lieutenants agree", run -> agree(decisions(run)))
-        .title("How many messages must be lost to split the lieutenants?")
-
-// %% [markdown]
-// <details><summary>Answer</summary>
-//
-// One is never enough: a lost message looks like a lie by its sender, and OM(1) tolerates one liar. Two from different senders can be. If
-// L1 hears from neither the commander nor L2, he retreats alone. That amounts to two traitors.
-// </details>
+// And a missing message can be detected (**A3**). On the board, a message that never arrives leaves a lieutenant waiting forever. So the
+// full algorithm works in **synchronous rounds**: each round has a deadline by which all its messages have arrived. A missing message
+// counts as *retreat*, which makes silence just one more lie.
 
 // %% tags=["check"]
 {
-    for (String lie : List.of("L2 to L1", "commander to L2")) {
-        assert List.copyOf(siege(3, ATTACK, Map.of(lie, RETREAT)).node(1).values.values()).equals(List.of(ATTACK, RETREAT)) : lie;
-    }
-    assert words(siege(3, ATTACK, Map.of("commander to L2", RETREAT)).node(2).values.values()).equals("retreat, attack");
-    assert decisions(lyingLieutenant).equals(List.of(ATTACK, ATTACK)) : decisions(lyingLieutenant);
-    assert decisions(lyingCommander).equals(List.of(ATTACK, ATTACK, ATTACK)) : decisions(lyingCommander);
-    assert everyLie(3).validity() > 0 && everyLie(4).equals(new Violations(0, 0, 24)) : everyLie(3) + "; " + everyLie(4);
-    var calm = siege(4, ATTACK, Map.of());
-    assert calm.trace().ofKind(Kind.SEND).stream().allMatch(e -> !decisions(calm.losing(e.seq())).contains(RETREAT)) : "one loss";
-    assert decisions(lose(oneLost, "L2", "L1")).equals(List.of(RETREAT, ATTACK, ATTACK)) : decisions(lose(oneLost, "L2", "L1"));
+    var first = boards.misquote(General::new).replay("L2 Tell(L1,RETREAT); commander>L1 Command(ATTACK); L2>L1 Relay(RETREAT)");
+    var second = boards.equivocate(Trusting::new).replay("commander Tell(L2,RETREAT); commander>L1 Command(ATTACK); "
+            + "commander>L2 Command(RETREAT); L2>L1 Relay(RETREAT); L1>L2 Relay(ATTACK)");
+    General misled = (General) first.node(1), l1 = (General) second.node(1), l2 = (General) second.node(2);
+    assert misled.values.equals(l1.values) && words(l1.values.values()).equals("attack, retreat") : "indistinguishable";
+    assert words(l2.values.values()).equals("retreat, attack") : l2.values;
+    assert misled.decision == RETREAT && l1.decision == ATTACK && l2.decision == RETREAT;
+    assert boards.army(3, 2, Trusting::new).solution().isEmpty() : "the repair does stop L2";
+    assert boards.outvoted(General::new).solution().isEmpty() && !boards.outvoted(Trusting::new).solution().isEmpty();
+    assert boards.smallestSafeArmy(General::new) == 4;
+    var twoRetreats = siege(4, ATTACK, Map.of("commander to L2", RETREAT, "commander to L3", RETREAT));
+    assert decisions(twoRetreats).equals(List.of(RETREAT, RETREAT, RETREAT)) : decisions(twoRetreats);
+    assert decisions(siege(4, ATTACK, Map.of("L3 to L1", RETREAT, "L3 to L2", RETREAT))).equals(List.of(ATTACK, ATTACK));
 }
-
-// %% tags=["check"] without="RULE 1"
-{ var found = everyLie(4); assert found.validity() > 0 && found.agreement() == 0 : found; }
-
-// %% tags=["check"] without="RULE 2"
-{ var found = everyLie(4); assert found.agreement() > 0 && found.validity() == 0 : found; }
 
 // %% [markdown]
 // ### Your turn: what the others say that he said
@@ -330,7 +269,7 @@ class MyLieutenant implements Lieutenant {
 grade("17-oral", MyLieutenant.class)
 
 // %% [markdown]
-// ## 3 · More traitors
+// ## 4 · More traitors
 //
 // One traitor takes four generals. Before you read on, guess what two take.
 
@@ -359,18 +298,9 @@ reveal(question, smallestArmy(2) < 0 ? "no number is enough" : "" + smallestArmy
 //
 // ### Why one round of relays is not enough
 //
-// Do more generals alone let OM(1) cope with two traitors? In this army, the commander and L6 are traitors. Both say *attack* to L1, L2
-// and L3, and *retreat* to L4 and L5.
-
-// %%
-var twoTraitors = siege(7, ATTACK, Map.of(
-        "commander to L4", RETREAT, "commander to L5", RETREAT,
-        "L6 to L4", RETREAT, "L6 to L5", RETREAT));
-"The loyal lieutenants decide: " + words(decisions(twoTraitors))
-
-// %% [markdown]
+// Let the commander and L6 be traitors among seven generals who run OM(1). Both say *attack* to L1, L2 and L3, and *retreat* to L4 and L5.
 // The five loyal lieutenants' values are three *attack* and two *retreat*, so L6's relay tips the scales. L1 counts 4 to 2 and attacks; L5
-// counts 3 to 3 and retreats. In a larger army the commander could arrange just as close a vote.
+// counts 3 to 3 and retreats.
 //
 // The lieutenants no longer hold the same values, because L6 equivocates. They must first agree on *what L6 said*. But that is our original
 // problem, with L6 as the commander and one general fewer! So we replace each relay by a run of the algorithm itself. **OM(m)** is for at
@@ -394,35 +324,22 @@ var twoTraitors = siege(7, ATTACK, Map.of(
 //
 // ### One lieutenant's tree
 //
-// A lieutenant files his messages in a tree by their paths, which textbooks call an *exponential information gathering* (EIG) tree. In
-// OM(2) with the same two traitors, L5 receives 1 message in round 1, 5 in round 2, and 5 · 4 = 20 in round 3. Here is one of his five
-// branches:
-//
-// ```text
-// round 1         round 2            round 3
-// [0] retreat ─┬─ [0, 6] retreat ─┬─ [0, 6, 1] attack
-//              │                  ├─ [0, 6, 2] attack
-//              │                  ├─ [0, 6, 3] attack
-//              │                  └─ [0, 6, 4] retreat
-//              └─ four more branches
-// ```
-//
-// Messages fill the tree from left to right, and votes go the other way. L6 told L5 *retreat*, but three others report that he said
-// *attack*. So this branch counts as *attack*, by 3 to 2. The table has a row for each branch. Where a lieutenant reports on himself,
-// that is his own message of round 2.
+// A lieutenant files his messages in a tree by their paths. Under the commander's message, the root, he has one branch for each other
+// lieutenant. Here is the branch in which L5 works out what L6 said, in OM(2) with the same two traitors. It writes the path `[0, 6, 1]` as
+// 0-6-1.
 
 // %%
 List<Integer> traitors = List.of(0, 6);                // 0 is the commander
 Council.Traitor twoFaced = (truth, to) -> to <= 3;     // true: he says "attack"
-tree(5, traitors, twoFaced)                            // whose tree?
+branch(5, 6, traitors, twoFaced)                       // whose tree, and which branch?
 
 // %% [markdown]
-// At the root, L5 adds the *retreat* that the commander sent him to these five results. That makes 4 to 2, and he attacks. With more
-// traitors the tree is deeper, but the rule is the same: each message is replaced by the majority of itself and its children's results.
+// Votes go from the leaves to the root: each message is replaced by the majority of itself and its children's results. L6 told L5
+// *retreat*, but three others report that he said *attack*, so this branch counts as *attack*, by 3 to 2.
 //
-// The last row is what the extra round has bought. Every loyal lieutenant votes there on the same five values, namely what L6 told L1 to
-// L5, so all conclude that L6 said *attack*. It does not matter that this is not what L5 heard, only that all use the same value.
-// *Try it:* show L1's votes. The leaves differ, but the six values in the final vote are the same.
+// That is what the extra round has bought. Every loyal lieutenant votes here on the same five values, namely what L6 told L1 to L5, so all
+// conclude that L6 said *attack*. As on your last board, the liar can choose the result, but cannot split it. At the root, all of them then
+// count 4 to 2, and attack. *Try it:* draw L1's branch for L6.
 
 // %% [markdown]
 // ### Stage 2: more rounds
@@ -454,68 +371,20 @@ grade("17-oral", MyLieutenant.class)
 grade("17-oral", MyLieutenant.class)
 
 // %% [markdown]
-// ## 4 · Why 3m + 1?
-//
-// Our sample of runs proves nothing, so we need two arguments: that 3m + 1 generals are enough, and that fewer are not.
-//
-// ### Why 3m + 1 are enough
-//
-// The idea is that of OM(1). If the commander is loyal, the loyal lieutenants all repeat his order and outvote the traitors. If he is a
-// traitor, the calls below him have one traitor fewer to cope with. With m levels, the traitors run out before the levels do.
-//
-// **Lemma: a loyal commander gets his value through.** With at most k traitors and more than 2k + m generals, OM(m) satisfies IC2. We count
-// traitors (k) and depth (m) separately, because a call deep in the recursion may still contain all the traitors. Use induction on m.
-// That is, prove the claim for m = 0, and then show that if it holds for m − 1, it also holds for m.
-//
-// 1. In OM(0), every lieutenant simply receives the loyal commander's value v.
-// 2. In OM(m), every loyal lieutenant receives v and passes it on with OM(m − 1). That call has one general fewer and one level fewer, so
-//    it has more than 2k + (m − 1) generals, and the lemma applies to it.
-// 3. So each loyal lieutenant's final vote contains v once for every loyal lieutenant, himself included.
-// 4. There are more than 2k lieutenants and at most k traitors, so v has the majority.
-//
-// **Theorem.** With at most m traitors and more than 3m generals, OM(m) satisfies IC1 and IC2. Again use induction on m. For m = 0 there is
-// no traitor and nothing can go wrong. Otherwise there are two cases.
-//
-// 1. *The commander is loyal.* The lemma with k = m gives IC2; this is where 3m = 2m + m comes from. All obey him, so they also agree.
-// 2. *The commander is a traitor.* He takes no part in the recursive calls, so **they contain at most m − 1 traitors**. They also have more
-//    than 3(m − 1) generals, so the theorem applies to each of them. Whether the commander of a call is loyal or not, all loyal lieutenants
-//    therefore get the same value from it (IC1), and a loyal one's own value is what the others get from his call (IC2). So they all vote
-//    on the same list of values, and reach the same decision.
-//
-// In L5's tree, the rows for L1 to L4 are calls with a loyal commander. In the row for L6, both traitors have been used up as commanders,
-// so all the relays are true.
-//
-// ### Why no algorithm works with 3m or fewer
-//
-// Suppose that some algorithm for oral messages let nine generals tolerate three traitors. We could then solve the problem of section 1.
-//
-// 1. Each of our three generals *simulates* three of the nine. Our commander plays their commander and two of their lieutenants.
-// 2. Our one traitor controls only three of the nine, so the algorithm works: the simulated loyal lieutenants satisfy IC1 and IC2.
-// 3. Each of our lieutenants decides as his three simulated lieutenants do. So ours satisfy IC1 and IC2 as well.
-//
-// That is impossible, so no such algorithm exists. The same **reduction** works whenever three or more generals can be divided into three
-// groups of at most m, that is, for 3 ≤ n ≤ 3m.
-//
 // ## 5 · What agreement costs, and what it is for
 //
-// The commander sends n − 1 messages. Each is relayed to n − 2 lieutenants, each of those to n − 3, and so on. The last round alone has
-// (n − 1)(n − 2)…(n − m − 1) messages, so the cost grows exponentially with m.
+// **Nodes.** Why are 3m + 1 generals enough? If the commander is loyal, the loyal lieutenants repeat his order and outvote the traitors. If
+// he is a traitor, the calls below him have one traitor fewer to cope with, so the traitors run out before the levels do. And no algorithm
+// can manage with 3m: three generals could each play a third of that army, and so do what section 2 showed to be impossible. Both proofs
+// are under [Going further](#Going-further).
 //
-// | traitors | generals | rounds | messages, round by round |
-// |---|---|---|---|
-// | 1 | 4 | 2 | 3 + 6 = 9 |
-// | 2 | 7 | 3 | 6 + 30 + 120 = 156 |
-// | 3 | 10 | 4 | 9 + 72 + 504 + 3,024 = 3,609 |
-//
-// Later algorithms need far fewer messages. But Fischer and Lynch proved that any algorithm without randomness
-// needs m + 1 rounds in the worst case.
+// **Messages.** The commander sends n − 1 messages. Each is relayed to n − 2 lieutenants, each of those to n − 3, and so on. That makes 9
+// messages for one traitor, 156 for two, and 3,609 for three. Later algorithms need far fewer, but without randomness, none can do with
+// fewer than m + 1 rounds in the worst case.
 //
 // **Why pay this?** Redundant computers can outvote a faulty one only if the good ones compute the same output, and for that they need the
 // same input. A faulty sensor can give each a different reading. Even a shared wire does not prevent that: one computer may read a marginal
 // voltage as 0 and another as 1. So the sensor is the commander, and the computers are the lieutenants.
-//
-// If every general has an observation of his own, each acts as the commander of one run. All loyal generals then hold the same list, in
-// which every loyal general's entry is true. They apply the same rule to it, such as the majority, and so adopt the same plan.
 //
 // **Signatures change the bound.** Three generals fail because L2 can misquote the commander. If orders carry signatures that cannot be
 // forged, he can no longer do so, and two different signed orders prove that the commander is a traitor. The algorithm **SM(m)**, for
@@ -523,7 +392,7 @@ grade("17-oral", MyLieutenant.class)
 // further](#Going-further).
 //
 // **Who uses this today?** Mainly safety-critical control systems, and blockchains, whose nodes have owners who do not trust each other.
-// Modern protocols such as PBFT are much cheaper than OM(m). Most still need 3m + 1 nodes despite using signatures, because they do not
+// Modern protocols are much cheaper than OM(m). Most still need 3m + 1 nodes despite using signatures, because they do not
 // rely on synchronous rounds. On your own servers it is usually enough to survive crashes, and to detect damaged data with a
 // *checksum*, a number computed from its bytes.
 
@@ -532,6 +401,10 @@ grade("17-oral", MyLieutenant.class)
     assert decisions(twoTraitors).equals(List.of(ATTACK, ATTACK, ATTACK, RETREAT, RETREAT)) : decisions(twoTraitors);
     assert Collections.frequency(twoTraitors.node(1).values.values(), ATTACK) == 4 : twoTraitors.node(1).values;
     assert Collections.frequency(twoTraitors.node(5).values.values(), ATTACK) == 3 : twoTraitors.node(5).values;
+    for (int me = 1; me <= 5; me++) {
+        assert branch(me, 6, traitors, twoFaced).text().contains("what L6 said: attack, 3 to 2") : me;
+        assert tree(me, traitors, twoFaced).toString().contains("decides: attack, 4 to 2") : me;
+    }
     String ofL5 = tree(5, traitors, twoFaced).toString();
     assert ofL5.contains("L6 say? | attack | attack | attack | retreat | retreat ! | attack, 3 to 2") : ofL5;
     assert ofL5.lines().filter(row -> row.contains("attack, 4 to 1")).count() == 3 && ofL5.contains("retreat, 5 to 0") : ofL5;
@@ -611,7 +484,187 @@ grade("17-oral", MyLieutenant.class)
 // ## Going further
 
 // %% [markdown]
-// ### 6 · Your turn: signed orders
+// ### Deadlines, and lost messages
+//
+// `Scripted` adds the deadlines of assumption A3 to `General`, and takes its lies from a map. Every message passes through `say`, where a
+// traitor swaps it. A `case` with `when` matches only if that condition is true; otherwise, the cases below it are tried.
+
+// %%
+class Scripted extends General {
+    record Deadline(int round) {}
+
+    final Order plan;                      // the commander's order
+    final Map<String, Order> lies;         // such as "L3 to L1" -> RETREAT
+    boolean traitor;
+
+    Scripted(Order plan, Map<String, Order> lies) {
+        this.plan = plan;
+        this.lies = lies;
+    }
+    Order say(Order truth, NodeId to) {
+        return lies.getOrDefault(id() + " to " + to, truth);
+    }
+    @Override protected void start() {
+        traitor = peers().stream().anyMatch(to -> lies.containsKey(id() + " to " + to));
+        if (id().equals(commander())) {
+            for (NodeId to : peers()) send(to, new Command(say(plan, to)));
+        } else {
+            after(ms(7), new Deadline(1));
+            after(ms(14), new Deadline(2));
+        }
+    }
+    @Override protected void receive(NodeId from, Object msg) {
+        switch (msg) {
+            case Deadline(int round) when round == 1 -> accept(RETREAT);
+            case Deadline _ -> decide();
+            default -> super.receive(from, msg);
+        }
+    }
+    @Override void relay(NodeId to, Order order) { super.relay(to, say(order, to)); }
+}
+
+// %% [markdown]
+// `siege` runs an army of such generals, `decisions` lists what its loyal lieutenants decide, and `draw` shows how they got there.
+
+// %%
+Run<Scripted> siege(int n, Order order, Map<String, Order> lies) {
+    return cluster(n, () -> new Scripted(order, new TreeMap<>(lies))).names(ranks(n))
+            .latency(constant(ms(5))).run();
+}
+List<Order> decisions(Run<Scripted> run) {
+    return run.nodesOf(Scripted.class).stream()
+            .filter(g -> !g.traitor && g.decision != null)
+            .map(g -> g.decision).toList();
+}
+StateTimeline draw(Run<Scripted> run) {
+    return drawArmy(run, g -> new Mind(g.traitor, g.plan, g.values, g.decision));
+}
+
+// %%
+var lyingCommander = siege(4, ATTACK, Map.of("commander to L1", RETREAT));
+draw(lyingCommander)
+
+// %% [markdown]
+// With so few messages, we can try everything: either kind of traitor, both orders, and every combination of lies.
+
+// %%
+Violations everyLie(int n) {
+    return tryEveryLie(n, Order.values(),
+            (order, lies) -> decisions(siege(n, order, lies)));
+}
+for (int n : List.of(3, 4)) System.out.println(n + " generals: " + everyLie(n));
+
+// %% [markdown]
+// With three generals OM(1) fails on evening 1: L1 sees a tie and disobeys a loyal commander. With four, no lie does any harm.
+// It takes both rules. Without the relays of rule 1, missing values count as *retreat*, so no lieutenant ever attacks. Without the vote of
+// rule 2, an equivocating commander splits the army:
+
+// %%
+ruleSwitch(2, () -> siege(4, RETREAT, Map.of("commander to L1", ATTACK)))
+        .check("the lieutenants agree", run -> agree(decisions(run)))
+        .show(run -> draw(run))
+
+// %% [markdown]
+// Our model has no lost or late messages. What if the network does lose some? In this run all four generals are loyal, but the order to L1
+// is lost. At the deadline he relays *retreat*, and is outvoted. Click another message to lose it too.
+
+// %%
+var oneLost = lose(siege(4, ATTACK, Map.of()), "commander", "L1");
+oneLost.touch().hide("Deadline").measure("decisions", run -> decisions(run))
+        .check("the lieutenants agree", run -> agree(decisions(run)))
+        .title("How many messages must be lost to split the lieutenants?")
+
+// %% [markdown]
+// <details><summary>Answer</summary>
+//
+// One is never enough: a lost message looks like a lie by its sender, and OM(1) tolerates one liar. Two from different senders can be. If
+// L1 hears from neither the commander nor L2, he retreats alone. That amounts to two traitors.
+// </details>
+
+// %% tags=["check"]
+{
+    for (String lie : List.of("L2 to L1", "commander to L2")) {
+        assert List.copyOf(siege(3, ATTACK, Map.of(lie, RETREAT)).node(1).values.values()).equals(List.of(ATTACK, RETREAT)) : lie;
+    }
+    assert words(siege(3, ATTACK, Map.of("commander to L2", RETREAT)).node(2).values.values()).equals("retreat, attack");
+    assert decisions(lyingCommander).equals(List.of(ATTACK, ATTACK, ATTACK)) : decisions(lyingCommander);
+    assert everyLie(3).validity() > 0 && everyLie(4).equals(new Violations(0, 0, 24)) : everyLie(3) + "; " + everyLie(4);
+    var calm = siege(4, ATTACK, Map.of());
+    assert calm.trace().ofKind(Kind.SEND).stream().allMatch(e -> !decisions(calm.losing(e.seq())).contains(RETREAT)) : "one loss";
+    assert decisions(lose(oneLost, "L2", "L1")).equals(List.of(RETREAT, ATTACK, ATTACK)) : decisions(lose(oneLost, "L2", "L1"));
+}
+
+// %% tags=["check"] without="RULE 1"
+{ var found = everyLie(4); assert found.validity() > 0 && found.agreement() == 0 : found; }
+
+// %% tags=["check"] without="RULE 2"
+{ var found = everyLie(4); assert found.agreement() > 0 && found.validity() == 0 : found; }
+
+// %% [markdown]
+// ### Two traitors, in full
+//
+// Here is the army in which the commander and L6 defeat OM(1). More generals would not help: in a larger army, the commander could arrange
+// just as close a vote.
+
+// %%
+var twoTraitors = siege(7, ATTACK, Map.of(
+        "commander to L4", RETREAT, "commander to L5", RETREAT,
+        "L6 to L4", RETREAT, "L6 to L5", RETREAT));
+"The loyal lieutenants decide: " + words(decisions(twoTraitors))
+
+// %% [markdown]
+// In OM(2), L5 receives 1 message in round 1, 5 in round 2, and 5 · 4 = 20 in round 3. Textbooks call his tree an *exponential information
+// gathering* (EIG) tree. This table has a row for each of its branches. Where a lieutenant reports on himself, that is his own message of
+// round 2. At the root, L5 adds the *retreat* that the commander sent him to the five results.
+
+// %%
+tree(5, traitors, twoFaced)                            // whose tree?
+
+// %% [markdown]
+// ### Why 3m + 1?
+//
+// Our sample of runs proves nothing, so we need two arguments: that 3m + 1 generals are enough, and that fewer are not.
+//
+// #### Why 3m + 1 are enough
+//
+// The idea is that of OM(1). If the commander is loyal, the loyal lieutenants all repeat his order and outvote the traitors. If he is a
+// traitor, the calls below him have one traitor fewer to cope with. With m levels, the traitors run out before the levels do.
+//
+// **Lemma: a loyal commander gets his value through.** With at most k traitors and more than 2k + m generals, OM(m) satisfies IC2. We count
+// traitors (k) and depth (m) separately, because a call deep in the recursion may still contain all the traitors. Use induction on m.
+// That is, prove the claim for m = 0, and then show that if it holds for m − 1, it also holds for m.
+//
+// 1. In OM(0), every lieutenant simply receives the loyal commander's value v.
+// 2. In OM(m), every loyal lieutenant receives v and passes it on with OM(m − 1). That call has one general fewer and one level fewer, so
+//    it has more than 2k + (m − 1) generals, and the lemma applies to it.
+// 3. So each loyal lieutenant's final vote contains v once for every loyal lieutenant, himself included.
+// 4. There are more than 2k lieutenants and at most k traitors, so v has the majority.
+//
+// **Theorem.** With at most m traitors and more than 3m generals, OM(m) satisfies IC1 and IC2. Again use induction on m. For m = 0 there is
+// no traitor and nothing can go wrong. Otherwise there are two cases.
+//
+// 1. *The commander is loyal.* The lemma with k = m gives IC2; this is where 3m = 2m + m comes from. All obey him, so they also agree.
+// 2. *The commander is a traitor.* He takes no part in the recursive calls, so **they contain at most m − 1 traitors**. They also have more
+//    than 3(m − 1) generals, so the theorem applies to each of them. Whether the commander of a call is loyal or not, all loyal lieutenants
+//    therefore get the same value from it (IC1), and a loyal one's own value is what the others get from his call (IC2). So they all vote
+//    on the same list of values, and reach the same decision.
+//
+// In L5's tree, the rows for L1 to L4 are calls with a loyal commander. In the row for L6, both traitors have been used up as commanders,
+// so all the relays are true.
+//
+// #### Why no algorithm works with 3m or fewer
+//
+// Suppose that some algorithm for oral messages let nine generals tolerate three traitors. We could then solve the problem of section 2.
+//
+// 1. Each of our three generals *simulates* three of the nine. Our commander plays their commander and two of their lieutenants.
+// 2. Our one traitor controls only three of the nine, so the algorithm works: the simulated loyal lieutenants satisfy IC1 and IC2.
+// 3. Each of our lieutenants decides as his three simulated lieutenants do. So ours satisfy IC1 and IC2 as well.
+//
+// That is impossible, so no such algorithm exists. The same **reduction** works whenever three or more generals can be divided into three
+// groups of at most m, that is, for 3 ≤ n ≤ 3m.
+
+// %% [markdown]
+// ### Your turn: signed orders
 //
 // Now suppose that orders are signed, and that signatures cannot be forged. Then a lieutenant cannot lie about the commander's order,
 // because he has to show the signed original. A traitorous commander can still sign two different orders. When a general receives an order
@@ -685,7 +738,7 @@ grade("17-signed", MySigner.class)
 grade("17-signed", MySigner.class)
 
 // %% [markdown]
-// ### 7 · Why signed messages work
+// ### Why signed messages work
 //
 // SM(m) adds an assumption. **A4:** a loyal general's signature cannot be forged, any change to what he signed is detected, and anyone can
 // verify a signature. Traitors may sign for one another. Each lieutenant keeps a set V of the orders that he has accepted, at first empty.
@@ -712,7 +765,7 @@ grade("17-signed", MySigner.class)
 // This is why signatures are counted. Otherwise the traitors could show a new order to just one lieutenant in the last round. The argument
 // never uses a majority, so it needs no minimum share of loyal generals.
 //
-// ### 8 · From generals to computers
+// ### From generals to computers
 //
 // #### Meeting the assumptions
 //
@@ -728,6 +781,9 @@ grade("17-signed", MySigner.class)
 // Agreement makes the computers use the *same* input; it cannot make a broken sensor's input sensible. That takes several sensors. For
 // numbers, *majority* and *choice* can be the **median**. If more than half of the values are equal, the median is that value, which is all
 // that the proof of OM(m) needs. And as long as most values come from loyal generals, no lie can push the median outside their range.
+//
+// If every general has an observation of his own, each acts as the commander of one run. All loyal generals then hold the same list, in
+// which every loyal general's entry is true. They apply the same rule to it, such as the majority, and so adopt the same plan.
 //
 // #### Approximate agreement is no easier
 //
@@ -782,7 +838,7 @@ grade("17-signed", MySigner.class)
 // 6. Signed messages tolerate any number of traitors. Why doesn't every system use them?
 // 7. Raft with five servers tolerates two crashed servers. How many lying servers does it tolerate?
 // 8. Three computers control an aeroplane by majority vote. One of them reads a sensor and passes the reading to the other two. Which
-//    sentence of section 1 argues against this design, and what might make it work?
+//    sentence of section 2 argues against this design, and what might make it work?
 //
 // <details><summary>Short answers</summary>
 //

@@ -1,8 +1,10 @@
 package distsys.figures;
 
 import static distsys.Lab.ms;
+import static distsys.Lab.sketch;
 
 import distsys.Run;
+import distsys.Sketch;
 import distsys.algo.byzantine.Council;
 import distsys.algo.byzantine.Letter;
 import distsys.algo.byzantine.Lieutenant;
@@ -236,6 +238,35 @@ public final class ByzantineFigures {
                 + word(results.getFirst()) + "; red, with !: from a traitor").heads("", heads);
         for (var row : rows.entrySet()) grid = grid.row(row.getKey(), row.getValue());
         return grid;
+    }
+
+    /** The branch of that lieutenant's tree in which he works out what another one said. */
+    public static Sketch branch(int me, int about, List<Integer> traitors, Council.Traitor lies) {
+        var told = toldTo(me, traitors, lies);
+        var reporters = IntStream.range(1, 7).filter(g -> g != me && g != about).boxed().toList();
+        String fork = box(List.of(0, about));
+        var leaves = reporters.stream().map(by -> box(List.of(0, about, by))).toList();
+        var values = new ArrayList<>(List.of(told.get(List.of(0, about))));
+        reporters.forEach(by -> values.add(told.get(List.of(0, about, by))));
+        var picture = sketch("L%d works out what L%d said: %s".formatted(me, about, vote(values)),
+                String.join(" ", leaves), fork, "0")
+                .subtitle("what L" + me + " was told along each path; the arrows are votes")
+                .icon(String.join(" ", leaves) + " " + fork + " 0", "person")
+                .holds(fork, word(values.getFirst())).role(fork, "from L" + about)
+                .holds("0", word(told.get(List.of(0)))).role("0", "from the commander");
+        for (int i = 0; i < leaves.size(); i++) {
+            String said = word(values.get(i + 1));
+            String reporter = nameOf(reporters.get(i));
+            picture = picture.holds(leaves.get(i), said).role(leaves.get(i), "from " + reporter)
+                    .arrow(leaves.get(i), fork, said,
+                            "%s reports that L%d told him “%s”.".formatted(reporter, about, said));
+        }
+        return picture.follow("attack", "retreat").arrow(fork, "0", word(majority(values)),
+                "With L%d’s own message, the vote is for %s.".formatted(about, vote(values)));
+    }
+
+    private static String box(List<Integer> path) {
+        return path.stream().map(String::valueOf).collect(Collectors.joining("-"));
     }
 
     /** Whether each letter that reaches this lieutenant says attack, by its path. */
