@@ -90,7 +90,8 @@ trustingDay(SimpleTill::new, SimpleOffice::new)
 // %% [markdown]
 // A real network can make each of your moves:
 //
-// - **It loses a message** when a cable is unplugged, or a device on the way fails or runs out of memory. Lose the €7, and the books say €5.
+// - **It loses a message** when a cable is unplugged, or a device on the way fails or runs out of memory. Lose the €7, and the books say
+//   €5.
 // - **It delays a message** that waits in a queue or takes a longer route. If “close the books” overtakes a sale, that sale comes too late.
 // - **It duplicates a message** when something on the way resends one that it believes lost. Deliver the €7 twice, and the books say €19.
 //
@@ -306,9 +307,9 @@ grade("12-till", Till.class)
 // %% [markdown]
 // ## 4 · Other people
 //
-// The other four fallacies forget that a network is shared with other people. So let's add two of them to the board. Mallory is an attacker
-// who can send messages to the till. The office has an administrator, who can move it to a new address, or upgrade it to a version that
-// counts in cents.
+// The other four fallacies forget that a network is shared with other people, so let's put two such people on the board. Mallory is an
+// attacker who can send messages to the till. The office has an administrator, who can move it to a new address, or upgrade it to a version
+// that counts in cents.
 
 // %%
 class ManagedOffice extends CarefulOffice {
@@ -331,7 +332,8 @@ class ManagedOffice extends CarefulOffice {
 sharedDay(CarefulTill::new, ManagedOffice::new)
 
 // %% [markdown]
-// Two of the three new buttons spoil the books, and the third leaves the till waiting forever. Each is also a stage of your exercise.
+// Two of the three new buttons spoil the books, and the third leaves the till waiting forever. Try them one at a time, with **Reset** in
+// between.
 //
 // ### Forge: the network is not secure (4)
 //
@@ -360,8 +362,8 @@ grade("12-till", Till.class)
 // So a client should know a service by its *name*, and let a registry translate the name into the current address, as the Domain Name
 // System (DNS) does for websites. Treat that address as a guess that can go stale, and look it up again when it stops working.
 //
-// **Stage 3: silence.** Messages may now be lost, duplicated and delayed. The gate can also disappear at any time, and its replacement has a
-// different address and limit. Write the case `Alarm`. Every sale must be booked exactly once, however long an outage lasts, and then the
+// **Stage 3: silence.** Messages may now be lost, duplicated and delayed. The gate can also disappear at any time, and its replacement has
+// a different address and limit. Write the case `Alarm`. Every sale must be booked exactly once, however long an outage lasts, and then the
 // till must fall silent, even if late replies still arrive.
 //
 // Before you write: what do you know when the alarm goes off? And if only the response was lost, why is the sale not booked twice?
@@ -378,8 +380,8 @@ grade("12-till", Till.class)
 // %% [markdown]
 // ### Upgrade: there are many administrators (6), and machines differ (8)
 //
-// Press **Upgrade**, and then be a kind network. Every message arrives once and in order, yet the books say €0.12. The till wrote 5 and 7 and
-// meant euros, but the office read cents. Each program would pass its own tests.
+// Press **Upgrade**, and then be a kind network. Every message arrives once and in order, yet the books say €0.12. The till wrote 5 and 7
+// and meant euros, but the office read cents. Each program would pass its own tests.
 //
 // **There is more than one administrator.** The database, the network and a partner's service each have their own. They set quotas, block
 // traffic and install upgrades without asking you, and never all at the same moment. So a message whose meaning can change must state its

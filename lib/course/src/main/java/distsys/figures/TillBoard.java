@@ -62,8 +62,8 @@ public final class TillBoard {
         return board(day(till, office).duplicates(1)).code("report", "book", "close")
                 .named("till-trusting", "A till that trusts the network")
                 .story("The till has sent two sales, and then “close the books”. You are the "
-                        + "network: press a message to deliver it, × to lose it, or +1 to "
-                        + "duplicate it. To delay a message, deliver another one first.")
+                        + "network: press a message to deliver it, or +1 to duplicate it. To delay "
+                        + "it, deliver another first. To lose it, press × or never deliver it.")
                 .nudge("What does the office know about a sale that has not arrived?")
                 .reasons("The till sends both sales before it asks to close.",
                         "The office books every sale that it gets.")
