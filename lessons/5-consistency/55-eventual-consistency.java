@@ -9,6 +9,7 @@
 // %% tags=["setup"]
 import static distsys.Lab.*;
 import static distsys.figures.EventualConsistencyFigures.*;
+import static distsys.figures.SeatSales.*;
 import distsys.algo.quicksand.*;
 
 lesson("55-eventual-consistency", "0.1")
@@ -43,33 +44,70 @@ lastSeatSoldTwice()
 // - Whatever it does on that basis is a **guess**. "There is a seat for you" really means "as far as I know".
 // - When memories meet and a guess proves wrong, the business makes an **apology**, such as a refund or a later flight.
 //
-// What should a desk remember? The number of free seats is not enough. In the picture both desks would have gone from 1 to 0, and
-// comparing their zeros would reveal nothing. One count per desk would reveal the two sales. But suppose that Ann's ticket is lost, and
-// she tries again in Tokyo. To a counter, she is a second passenger.
+// What should a desk remember? It could keep just its *state*, a count of the seats sold, and merge by taking the higher count. Or it could
+// keep the *operations* that led there, the bookings themselves. Below, two seats are left. While the link was cut, Paris sold one to Ann,
+// and Tokyo sold one to Bob. Then the link healed, and the desks merged their counts.
+
+// %% tags=["recorded"]
+// Recorded: two desks that sell seats, lose their link and merge
+class CountingDesk extends TicketDesk {
+    CountingDesk(int seats) { super(seats, 100); }
+    // Numbers in place of IDs: the union of two such sets is the higher count.
+    @Override public boolean sell(String booking) { return super.sell("" + (sold.size() + 1)); }
+}
+var selling = countsOrBookings(CountingDesk::new, seats -> new TicketDesk(seats, 100));
+var states = selling.states();
+String pressing(String... buttons) {
+    int at = states.start();
+    for (String button : buttons) {
+        at = states.controls(at).stream().filter(c -> c.name().equals(button)).findFirst().orElseThrow().targets().getFirst();
+    }
+    return states.caption(at).text();
+}
+assert pressing().contains("agree on 1 sale, but 2 passengers") && pressing("Use bookings").startsWith("✓");
+assert pressing("Sell in Paris").contains("3 tickets for 2 seats, and neither desk knows");
+assert pressing("Sell in Paris", "Use bookings").matches("✓.*tells Cat that it is sold out.*");
+assert pressing("Empty the plane", "Sell in Paris", "Ann retries in Tokyo").contains("counted twice");
+assert pressing("Empty the plane", "Use bookings", "Sell in Paris", "Ann retries in Tokyo").startsWith("✓");
+assert pressing("Empty the plane", "Use bookings", "Cut the link", "Sell in Paris", "Ann retries in Tokyo", "Heal and merge").startsWith("✓");
+assert pressing("Empty the plane", "Use bookings", "Cut the link", "Sell in Paris", "Sell in Tokyo", "Sell in Paris", "Heal and merge")
+        .contains("3 tickets for 2 seats, and both desks know");
+selling
+
+// %% [markdown]
+// Both desks had counted to 1, so the merge lost a sale. *Try it:*
 //
-// So a desk remembers the bookings themselves. The passenger's app gives each booking a unique ID, and keeps it on every retry. In our
-// runs, the ID is simply her name. She sends it in a `Buy` message, and gets a `Reply`. A desk sends all the IDs that it knows of in a
-// `Report`.
+// 1. Sell one more seat. The plane is now overbooked, and neither desk will ever find out. Press **Use bookings** to see the same
+//    customers at desks that remember who bought.
+// 2. Empty the plane, sell to Ann in Paris, and let her retry in Tokyo, as she would if her ticket were lost. Compare the two designs.
+// 3. Empty it again, and use bookings. Can you still sell three tickets?
+//
+// One count per desk, as in lesson 33, would keep both sales. But to any counter, a retry is a second passenger. So a desk remembers the
+// bookings. The passenger's app gives each a unique ID, here simply her name, and keeps it on every retry. Even if both desks sell Ann a
+// seat, they record the same ID, and the merged set holds one booking. Had the desks chosen the IDs, they would have invented two.
+//
+// Bookings do not prevent the third ticket: cut the link, and sell at both desks. But after the merge the desks *know*, and can do
+// something about it. Here is such a desk. A passenger sends it `Buy` and gets a `Reply`, and desks send each other a `Report`.
 
 // %%
-class TicketDesk extends Node<Object> {
+class TicketDesk extends Node<Object> implements Desk {
     final Set<String> sold = new LinkedHashSet<>();  // IDs, in order of arrival
     final int limit, interval;                       // seats; ms between reports
     TicketDesk(int limit, int interval) {
         this.limit = limit;
         this.interval = interval;
     }
-    boolean sell(String booking) {
+    @Override public boolean sell(String booking) {
         if (sold.contains(booking)) return true;     // RULE 1: recognize a retry
         if (sold.size() >= limit) return false;
         sold.add(booking);                           // a guess: a seat seems free
         return true;
     }
-    void merge(List<String> theirs) { sold.addAll(theirs); }
+    @Override public void merge(List<String> theirs) { sold.addAll(theirs); }
+    @Override public List<String> known() { return List.copyOf(sold); }
 
     void report() {                                  // group() lists the desks
-        var report = new Report(List.copyOf(sold));
-        for (NodeId desk : group()) if (!desk.equals(id())) send(desk, report);
+        for (NodeId to : group()) if (!to.equals(id())) send(to, new Report(known()));
         after(ms(interval), "report");
     }
     @Override protected void start() { after(ms(interval), "report"); }
@@ -83,43 +121,20 @@ class TicketDesk extends Node<Object> {
 }
 
 // %% [markdown]
-// Let's lose Ann's ticket, with and without rule 1. Our helper `airline` sets up the two desks and Ann, and `bars` draws them.
-
-// %%
-Run<?> lostTicket() {
-    int from = 25, length = 15;                      // Ann is cut off; in ms
-    return airline(() -> new TicketDesk(1, 100))     // one seat
-            .partition(ms(from), ms(from + length), ANN).run(ms(195));
-}
-ruleSwitch(1, () -> lostTicket())
-        .check("Ann gets her ticket",
-                run -> "ticket".equals(((Passenger) run.node(ANN)).has()))
-        .show(run -> bars(run).rows("Paris", "Ann", "Tokyo").between(ms(0), ms(195))
-                .title("Ann is the only passenger"))
-
-// %% [markdown]
-// Without the rule, Tokyo turns Ann away because the seat is taken, although she is the one who took it. With the rule, it recognizes a
-// booking that was made at another desk.
+// ### Your turn: the airline's shopping cart
 //
-// What if her retry reaches Tokyo before the report? Then both desks sell her the seat. But they record the same ID, so the merged set
-// holds just one booking. That is why the ID must come from the passenger: two desks would have invented two different IDs.
-
-// %% [markdown]
-// ### Your turn: a cart that accepts changes in any order
+// The airline also has a shop, where Ann fills a cart with things for her flight, such as a book. Each desk keeps a replica of that cart,
+// and you will write it. It adds one difficulty: a desk's bookings only grow, but Ann can take things out again.
 //
-// The same idea helps with a shopping cart. Suppose that Ann removes a book at one replica, while another still has it. If they merge their
-// *contents*, they cannot tell "removed here" from "added there", and the book comes back. So your replica will remember the *operations*,
-// and compute the contents from them.
-//
-// That keeps the book out, but it leaves another flaw. If two replicas each remove the only book, its count becomes −1, and the next book
-// that is added does not appear. The cure is to let a removal cancel only the additions that it has seen, as an *observed-remove set* does.
-// Here we build the simpler cart.
+// Suppose that she removes the book in Paris, while Tokyo still has it. If the desks merge the cart's *contents*, they cannot tell "removed
+// here" from "added there", and the book comes back. Like a count of seats, the contents say too little about what happened. So treat
+// every change, even a removal, as a desk treats a booking: remember it under its ID, and compute the contents from what you remember.
 //
 // A `Change` has a unique `id()`, an `item()` and a `count()`: 2 if two units were added, −1 if one was removed.
 //
 // **Stage 1: count each change once.** Write two methods:
 //
-// - `hear(change)` is called when a change arrives. The same change may arrive again, at any time.
+// - `hear(change)` is called when a change arrives. Like Ann's retry, the same change may arrive again, at any time.
 // - `contents()` returns the items in the cart, each with its quantity. An item's quantity is the sum of its counts, and the item is in
 //   the cart only if that sum is at least 1.
 
@@ -212,10 +227,13 @@ totals(probed, probed.node(PARIS).limit)
 // %% [markdown]
 // ### Stage 2: replicas meet
 //
-// Now several replicas of your cart must converge. Write `known()`, which returns the changes to pass on to another replica's `hear`.
+// Now the desks' replicas of Ann's cart must converge too. Write `known()`, which returns the changes to pass on to another replica's `hear`.
 // Like a desk's report, it must be enough for a replica that has missed anything, or everything.
 //
 // Changes now arrive in any order. If "remove a book" overtakes "add a book", the cart must still end up empty. Does yours?
+//
+// This cart, too, can converge on a wrong answer. If both desks remove the only book, its count becomes −1, and the next book that is added
+// does not appear. An *observed-remove set* cures that by letting a removal cancel only the additions that it has seen. Yours need not.
 
 // %%
 grade("55-cart", MyCart.class)
@@ -227,15 +245,23 @@ grade("55-cart", MyCart.class)
 // merge. They cannot just delete a booking, because its owner has been promised a seat and may have booked a hotel. An apology is a new
 // action: "We are sorry. Here is a seat on tomorrow's flight, and a voucher."
 //
-// Who keeps the seat? First come, first served sounds fair: a desk goes through its bookings in the order in which it learned of them,
-// and apologizes to those that do not fit. The class below does that if we switch off rule 2. What will each desk do then?
+// Who keeps the last seat? First come, first served sounds fair: a desk goes through its bookings in the order in which it learned of them,
+// and apologizes to those that do not fit.
+
+// %%
+var whoFlies = "Paris has sold the last seat to Ann, and Tokyo to Bob. After the "
+        + "merge, each desk applies first come, first served. How many of them fly?";
+predict(whoFlies, "", "both", "one", "neither")
+
+// %% [markdown]
+// The class below sorts its bookings before it decides. Switch off rule 2 in the picture, and you get first come, first served.
 
 // %%
 class SorryDesk extends TicketDesk {
     List<String> queue;                          // those in front keep their seats
     SorryDesk(int seats, int interval) { super(seats, interval); }
 
-    @Override void merge(List<String> theirs) {
+    @Override public void merge(List<String> theirs) {
         super.merge(theirs);
         queue = new ArrayList<>(sold);
         Collections.sort(queue);                 // RULE 2: one order at every desk
@@ -258,11 +284,18 @@ ruleSwitch(2, () -> lastSeat()).check("one passenger flies", run -> flying(run) 
         .show(run -> whoIsSorry(run).title("Passengers who fly: " + flying(run)))
 
 // %% [markdown]
+// With the rule, both desks sort by ID, and both apologize to Bob. The alphabet is hardly fair, but any order will do if all desks compute
+// it from the bookings alone. They could sort by fare, for example, and break ties by ID.
+
+// %% jupyter={"source_hidden": true}
+// The answer to the prediction, from the order of the bookings at two desks
+reveal(whoFlies, flyingIfFirstComeFirstServed(seats -> new TicketDesk(seats, 100)))
+
+// %% [markdown]
 // Without the rule, Paris heard of Ann first, and apologizes to Bob. Tokyo heard of Bob first, and apologizes to Ann. The airline pays
 // for two vouchers, and the seat stays empty! The desks had the same bookings, but their decision depended on the order of arrival.
 //
-// With the rule, both sort by ID, and both apologize to Bob. The alphabet is hardly fair, but any order will do if all desks compute it
-// from the bookings alone. They could sort by fare, for example, and break ties by ID.
+// <!-- end of reveal -->
 //
 // Notice that Bob hears from both desks, and will hear again after every report. That makes up for lost messages, but he must get only
 // one voucher. So the apology has to be idempotent too: a real airline would use the booking's ID as the voucher's number.
@@ -283,16 +316,19 @@ ruleSwitch(2, () -> lastSeat()).check("one passenger flies", run -> flying(run) 
 // A refusal, however, is a guess too. If Ann's ticket is lost, and she retries in Tokyo while it knows only of Bob, she hears "sold
 // out". Yet her booking in Paris wins the seat. So a real airline would write to those who keep their seats as well.
 //
-// Our desks rely on a set that only grows. Our model leaves out cancellations, which could free a seat after Bob has been sent away. It
-// also leaves out crashes, so a real desk must save a booking before it replies. And memories take space: a desk must keep each ID for as
-// long as a duplicate might arrive.
+// Our model leaves out cancellations. A desk could record one as your cart records a removal, but it might free a seat after Bob has been
+// sent away. We also leave out crashes, so a real desk must save a booking before it replies. And memories take space: a desk must keep
+// each ID for as long as a duplicate might arrive.
 
 // %% [markdown]
 // ## 4 · How many apologies can we afford?
 //
-// Even on a healthy network, a desk does not know what the others have sold since their last report. Suppose that they report once a
-// second, so that their news is on average half a second old. The other three desks together sell 30 seats a second. So when a desk
-// counts 100 and stops, we should expect that roughly 30 × 0.5 = 15 more tickets have been sold.
+// Even on a healthy network, a desk does not know what the others have sold since their last report. **The error is roughly the rate of
+// sales elsewhere, times the age of the news.** The other three desks together sell 30 seats a second. If they report once a second, their
+// news is on average half a second old, so we should expect about 15 tickets too many. ([We measure about 18](#Measuring-the-error).)
+//
+// The airline can leave a safety margin, and lower the desks' `limit` to, say, 70 bookings for the plane's 100 seats. That means fewer
+// apologies and more empty seats. Suppose that an empty seat costs 100 dollars, and an apology 500. Which limit is cheapest?
 
 // %%
 int flightCount = 40;
@@ -300,31 +336,6 @@ double[] sales(int limit, int interval) {        // tickets sold on each flight
     return flight(limit, interval).until(seconds(4)).seeds(1, flightCount)
             .measure("sold", run -> issued(run.nodes())).values("sold");  // one per run
 }
-double apologies(double[] sales) {               // per flight, with 100 seats
-    return Arrays.stream(sales).map(n -> Math.max(0, n - 100)).average().orElse(0);
-}
-
-// %%
-double[] intervals = {200, 500, 1_000};
-var excess = Arrays.stream(intervals)
-        .map(t -> apologies(sales(100, (int) t))).toArray();
-var estimate = Arrays.stream(intervals)
-        .map(t -> (deskCount - 1) * (t / 2) / BusyDesk.GAP).toArray();
-chart("How many passengers are left without a seat?")
-        .subtitle("mean of " + flightCount + " flights")
-        .x("time between reports (ms)").y("apologies per flight").xFrom(0).yFrom(0)
-        .line("measured", intervals, excess).paper("estimate", intervals, estimate)
-
-// %% [markdown]
-// At one report a second we measure about 18, close to the estimate. **The error is roughly the rate of sales elsewhere, times the age of
-// the news.** Frequent reports shrink it, but cannot remove it, because a report takes time to arrive. And eventual consistency puts no
-// limit on that age, as the partition showed.
-//
-// The airline can also leave a safety margin. We lower the `limit` for selling to, say, 70 bookings, but still count an apology only
-// for each ticket beyond the plane's 100 seats. A lower limit means fewer apologies and more empty seats. Suppose that an empty seat
-// costs 100 dollars, and an apology 500. Which limit is cheapest?
-
-// %%
 int reportEvery = 1_000;                         // ms
 var flights = new TreeMap<Integer, double[]>();  // tickets sold, by limit
 for (int limit : List.of(65, 70, 75, 80, 85)) {
@@ -347,26 +358,23 @@ knob("an apology costs (dollars)", List.of(100, 500, 2_000, 10_000, 100_000),
 //
 // The desks can **coordinate**, for example by leaving every decision to Paris. That brings back the waiting. Or they can divide the
 // seats in advance, so that each desk has a share that only it may sell. Such a share is held in **escrow**. The shares add up to the
-// number of seats, so the invariant holds whatever the network does. Here two seats are left, and each desk owns one. But this time Ann
-// and Bob both come to Paris.
+// number of seats, so the invariant holds whatever the network does. Here are our last two seats again, and each desk owns one. This time
+// Ann and Bob both come to Paris.
 
 // %%
 class EscrowDesk extends TicketDesk {
     EscrowDesk(int share) { super(share, 100); }
-    @Override void report() {}                   // only its own sales count
+    @Override public void merge(List<String> theirs) {}  // only its own sales count
 }
-var shares = airline(() -> new EscrowDesk(1)).with(1, () -> new Passenger(PARIS, 40))
-        .names("Paris", "Tokyo", "Ann", "Bob").run(ms(100));
-int inTokyo = ((TicketDesk) shares.node(TOKYO)).sold.size();
-String tokyo = inTokyo == 0 ? "its share is unsold" : "sells " + inTokyo;
-bars(shares).rows("Ann", "Paris", "Bob", "Tokyo").between(ms(0), ms(100))
-        .bar("Tokyo", ms(0), ms(100), tokyo).tone("wait", "its share")
-        .title("Each desk sells only its own share")
+var shares = escrowOrGuesses(EscrowDesk::new, seats -> new TicketDesk(seats, 100));
+shares
 
 // %% [markdown]
-// No seat is sold twice, but Bob is turned away while Tokyo's seat stays empty. Paris could ask Tokyo to hand over that seat. It would
-// then coordinate only when its share runs out, instead of on every sale. And since these desks share no memories, a passenger must
-// retry at the same desk, or she may take a seat from each share.
+// Bob is turned away while Tokyo's seat stays empty. *Try it:* sell to Cat in Tokyo, and switch between the designs. Guessing gives Bob
+// a ticket, but overbooks the plane. With escrow, no order of sales can do that.
+//
+// Paris could ask Tokyo to hand over its seat. It would then coordinate only when its share runs out, instead of on every sale. And since
+// these desks share no memories, a passenger must retry at the same desk, or she may take a seat from each share.
 //
 // Each of the three designs pays in a different way:
 //
@@ -456,6 +464,53 @@ bars(shares).rows("Ann", "Paris", "Bob", "Tokyo").between(ms(0), ms(100))
 
 // %% [markdown]
 // ## Going further
+
+// %% [markdown]
+// ### A lost ticket, message by message
+//
+// Let's lose Ann's ticket, with and without rule 1. Our helper `airline` sets up the two desks and Ann, and `bars` draws them.
+
+// %%
+Run<?> lostTicket() {
+    int from = 25, length = 15;                      // Ann is cut off; in ms
+    return airline(() -> new TicketDesk(1, 100))     // one seat
+            .partition(ms(from), ms(from + length), ANN).run(ms(195));
+}
+ruleSwitch(1, () -> lostTicket())
+        .check("Ann gets her ticket",
+                run -> "ticket".equals(((Passenger) run.node(ANN)).has()))
+        .show(run -> bars(run).rows("Paris", "Ann", "Tokyo").between(ms(0), ms(195))
+                .title("Ann is the only passenger"))
+
+// %% [markdown]
+// Without the rule, Tokyo turns Ann away because the seat is taken, although she is the one who took it. With the rule, it recognizes a
+// booking that was made at another desk.
+
+// %% [markdown]
+// ### Measuring the error
+//
+// Section 4 estimated the number of apologies as the rate of sales elsewhere, times the age of the news. Let's test that with a limit of
+// 100, and three intervals between reports.
+
+// %%
+double apologies(double[] sales) {               // per flight, with 100 seats
+    return Arrays.stream(sales).map(n -> Math.max(0, n - 100)).average().orElse(0);
+}
+
+// %%
+double[] intervals = {200, 500, 1_000};
+var excess = Arrays.stream(intervals)
+        .map(t -> apologies(sales(100, (int) t))).toArray();
+var estimate = Arrays.stream(intervals)
+        .map(t -> (deskCount - 1) * (t / 2) / BusyDesk.GAP).toArray();
+chart("How many passengers are left without a seat?")
+        .subtitle("mean of " + flightCount + " flights")
+        .x("time between reports (ms)").y("apologies per flight").xFrom(0).yFrom(0)
+        .line("measured", intervals, excess).paper("estimate", intervals, estimate)
+
+// %% [markdown]
+// At one report a second we measure about 18, close to the estimate of 15. Frequent reports shrink the error, but cannot remove it, because
+// a report takes time to arrive. And eventual consistency puts no limit on the age of the news, as the partition showed.
 
 // %% [markdown]
 // ### Why the paper says "quicksand"
@@ -556,7 +611,19 @@ reveal(question, inWords(stale(1, 1, 0, 10)))
     assert flying(lastSeat()) == 1 && ((Passenger) lastSeat().node(3)).has().equals("apology") && lastSeat().sent("Reply") == 4;
     var refused = annAndBob(() -> new SorryDesk(1, 200)).partition(ms(25), ms(40), ANN).run(ms(300));
     assert ((Passenger) refused.node(ANN)).has().equals("sold out") && flying(refused) == 0 : "a refusal is a guess";
-    assert flying(shares) == 1 && ((TicketDesk) shares.node(TOKYO)).sold.isEmpty() : "escrow";
+    var escrow = shares.states();
+    java.util.function.BiFunction<Integer, String, Integer> press = (at, button) -> escrow.controls(at).stream()
+            .filter(control -> control.name().equals(button)).findFirst().orElseThrow().targets().getFirst();
+    assert escrow.caption(escrow.start()).text().contains("Bob is refused, although a seat is empty");
+    assert escrow.caption(press.apply(escrow.start(), "Ann retries in Tokyo")).text().contains("counted twice");
+    assert escrow.caption(press.apply(press.apply(escrow.start(), "Sell in Tokyo"), "Use guesses")).text().contains("3 tickets");
+    var reached = new ArrayList<>(List.of(escrow.start()));
+    for (int i = 0; i < reached.size(); i++) {
+        assert !escrow.caption(reached.get(i)).text().contains("3 tickets") : "escrow never overbooks";
+        escrow.controls(reached.get(i)).stream().filter(control -> !control.name().equals("Use guesses"))
+                .flatMap(control -> control.targets().stream()).filter(next -> !reached.contains(next)).forEach(reached::add);
+    }
+    assert flyingIfFirstComeFirstServed(seats -> new TicketDesk(seats, 100)).equals("neither") : "as without rule 2";
     assert rough.until(seconds(7)).seeds(1, 5).count("converged, oversold", run -> issued(run.nodes()) > 120
             && run.nodes().stream().allMatch(desk -> desk.sold.size() == issued(run.nodes()))).hits() == 5 : "convergence";
     var full = rough.run(ms(2_600));
