@@ -32,7 +32,7 @@ everyPictureTooLate()
 // |---|---|
 // | **Time** | @reading · exercise 20–40 min · the reading 60 min |
 // | **Needs** | [00](../0-start-here/00-start-here.ipynb): nodes, messages and timers |
-// | **Goals** | find a site's bottleneck and calculate its capacity; say when shards, a cache or a queue will help, and what they cost; write a proxy that merges requests |
+// | **Goals** | find a site's bottleneck and calculate its capacity; say when shards, a cache or a queue will help, and what they cost; write a proxy that spares the bottleneck repeated work |
 // | **Assumptions** | *network:* fast, and loses nothing · *nodes:* each has one disk of limited speed · nothing fails, except where a section says so |
 
 // %% [markdown]
@@ -49,6 +49,7 @@ record Response(int id) {}
 class Visitors extends Node<Object> {
     final int perSecond;
     final ToIntFunction<Request> route;          // picks the machine to ask
+    final Random dice = new Random(1);           // the same requests in every run
     int sent;
 
     Visitors(int perSecond, ToIntFunction<Request> route) {
@@ -58,7 +59,7 @@ class Visitors extends Node<Object> {
     @Override protected void start() { after(micros(1_000_000 / perSecond), "next"); }
     @Override protected void receive(NodeId from, Object msg) {
         if (msg instanceof Response) return;
-        int picture = (int) (1_000 * Math.pow(random().nextDouble(), 3));  // often low
+        int picture = (int) (1_000 * Math.pow(dice.nextDouble(), 3));  // often low
         var request = new Request(++sent, picture, sent % 10 == 0);
         send(members().get(route.applyAsInt(request)), request);
         start();
@@ -108,7 +109,7 @@ predict(question, "", "half as many again", "twice as many", "more than twice as
 
 // %% [markdown]
 // The method `route` picks the machine for each request. The read machines are numbered first, and then come the upload machines, which
-// take turns. `site` builds the cluster.
+// take turns. `trial` builds such a site, and sends it 3,000 requests, slowly enough for it to serve them all.
 
 // %%
 int route(Request r, int readers, int uploaders) {
@@ -122,14 +123,23 @@ Cluster<?> site(int readers, int uploaders, Supplier<ImageServer> server, int ra
             .with(1, () -> new Visitors(rate, r -> route(r, readers, uploaders)))
             .latency(constant(ms(1))).withoutFields();
 }
+Run<?> trial(int readers, int uploaders, Supplier<ImageServer> server) {
+    return site(readers, uploaders, server, 10).run(ms(300_090));
+}
 
 // %% [markdown]
-// The method `capacity` sends a site 3,000 requests, and times the work of its busiest disk. If that is 10 seconds, the site can handle
-// 300 requests a second.
+// The picture uses these trials to work out each disk's utilization at the rate that you choose. Remove the upload machine, and add it
+// again. How much does the read disk gain?
+
+// %%
+addMachines((readers, uploaders) -> trial(readers, uploaders, ImageServer::new))
+
+// %% [markdown]
+// If the busiest disk works for 10 seconds on those 3,000 requests, the site can handle 300 a second. Let's check your guess in that way.
 
 // %%
 long capacity(int readers, int uploaders, Supplier<ImageServer> server) {
-    var run = site(readers, uploaders, server, 10).run(ms(300_090)).orThrow();
+    var run = trial(readers, uploaders, server);
     return Math.round(run.sent("Request") / busiestDiskSeconds(run));
 }
 long one = capacity(1, 0, ImageServer::new);     // read machines, upload machines
@@ -143,38 +153,23 @@ reveal(question, split < 1.75 * one ? "half as many again"
 //
 // <!-- end of reveal -->
 //
-// To see why, send this site 200 requests a second. Our helper `disks` draws three seconds of each disk's life.
-
-// %%
-disks(site(1, 1, ImageServer::new, 200))         // 200 requests a second
-
-// %% [markdown]
-// Each row is a disk. Blue shows when it works, and amber how many jobs are waiting. Its utilization is on the right. The new machine is
-// idle half of the time, while the old one falls further and further behind.
-//
-// We moved only 2.5 of the 8.8 ms. The upload disk could keep up until the site gets 1,000 / 2.5 = 400 requests a second, but the read
-// disk only until 1,000 / 6.3 ≈ 159. The part that reaches its limit first is the **bottleneck**, and its limit is the capacity of the
-// whole site. Spare time elsewhere is of no use.
+// We moved only 2.5 of the 8.8 ms. The upload disk could keep up until the site gets 1,000 / 2.5 = 400 requests a second, but the read disk
+// only until 1,000 / 6.3 ≈ 159. The part that reaches its limit first is the **bottleneck**, and its limit is the capacity of the whole
+// site. Spare time elsewhere is of no use.
 //
 // ### Shards
 //
-// So the reads need more disks. We divide the pictures into four **shards**, and put each shard on its own machine. `route` already has
-// the rule: picture 7 is on machine 7 % 4 = 3. No shard has to consult another, so all four work at the same time. Are we ready for 500
-// requests a second?
-
-// %%
-disks(site(4, 1, ImageServer::new, 500))
-
-// %% [markdown]
-// Not yet. The reads are being served, but **the bottleneck has moved**. The upload disk, which had time to spare a moment ago, now holds
-// the site to 400.
+// So the reads need more disks. We divide the pictures into **shards**, and put each shard on its own machine. `route` already has the
+// rule: with four read machines, picture 7 is on machine 7 % 4 = 3. No shard has to consult another, so they all work at the same time.
+//
+// In the picture above, choose 500 requests a second, and add read machines one by one. The read bars shrink, but the fourth machine does
+// not raise the capacity beyond 400. **The bottleneck has moved** to the upload disk, which had time to spare a moment ago.
 //
 // Notice also that the shards are not equally busy. Each has 250 pictures, but `read0` has the most popular cat, which alone gets a tenth
-// of all reads. More shards cannot divide such a **hot spot**, since one picture is still on one machine.
+// of all reads. That piece of its bar never shrinks. More shards cannot divide such a **hot spot**, since one picture is still on one
+// machine.
 //
-// ## 3 · Two tempting repairs
-//
-// ### A cache
+// ## 3 · Avoid the work
 //
 // "The site is slow, so let's add a cache," says a colleague. A **cache** keeps copies of recently used items in memory, which is far
 // faster than a disk. A read that finds its picture there is a **hit**, and any other is a **miss**. Memory is small, so a full cache
@@ -191,87 +186,29 @@ class CachingServer extends ImageServer {
     }
     @Override void finish(NodeId visitor, Request r) {
         super.finish(visitor, r);
-        if (!r.upload()) cache.addLast(r.picture());     // RULE 1: cache what was read
+        if (!r.upload()) cache.addLast(r.picture());     // keep what was read
         if (cache.size() > 60) cache.removeFirst();      // the least recently used
     }
 }
-addMachines((readers, uploaders, hasCache) ->
-        site(readers, uploaders, hasCache ? CachingServer::new : ImageServer::new, 10)
-                .run(ms(300_090)))
+addCache((readers, uploaders) -> trial(readers, uploaders, ImageServer::new),
+        (readers, uploaders) -> trial(readers, uploaders, CachingServer::new))
 
 // %% [markdown]
-// The cache works well: all four read disks have less to do, and the hot spot is gone. But look at the last row, which is exactly as
-// before. An upload must reach the disk, so the capacity is still 400. **We have sped up a part that was not the bottleneck.**
+// Switch the cache off and on. It works well: all four read disks have less to do, and the hot spot is gone. But the upload bar does not
+// move. An upload must reach the disk, so the capacity is still 400. **We have sped up a part that was not the bottleneck.**
 //
-// ### A queue
-//
-// "Then don't make the visitors wait for that disk," says our colleague. With a **queue**, a server accepts a task immediately, and does
-// it when it has time. Our queue is simply the line of jobs in front of the disk.
-
-// %%
-class QueuingServer extends CachingServer {
-    int accepted, stored;                        // uploads so far
-
-    @Override void handle(NodeId visitor, Request r) {
-        if (r.upload()) {
-            send(visitor, new Response(r.id())); // before the disk has done anything
-            accepted++;
-        }
-        super.handle(visitor, r);
-    }
-    @Override void finish(NodeId visitor, Request r) {
-        if (r.upload()) stored++;
-        else super.finish(visitor, r);
-    }
-}
-
-// %%
-int perSecond = 500;                             // try 350
-double[] times = {0, 1, 2, 3, 4, 5};
-double[] accepted = new double[times.length], stored = new double[times.length];
-for (int t = 1; t < times.length; t++) {
-    var run = site(4, 1, QueuingServer::new, perSecond).run(ms((int) (1e3 * times[t])));
-    var uploader = (QueuingServer) run.node(4);
-    accepted[t] = uploader.accepted;
-    stored[t] = uploader.stored;
-}
-chart("Uploads accepted, and uploads really stored").x("time (s)").y("uploads so far")
-        .subtitle(perSecond + " requests a second")
-        .line("accepted", times, accepted).line("stored", times, stored)
-
-// %% [markdown]
-// Every upload now gets a quick response, so the site looks healthy. But it accepts 50 uploads a second and stores only 40. The gap
-// between the lines is the queue. After an hour it holds 36,000 pictures, and a new one waits a quarter of an hour, if memory has not run
-// out first. A crash loses them all, unless the queue has disks of its own.
-//
-// **A queue postpones work, and does not reduce it.** It is the right tool for a short burst, if a quiet period follows in which the disk
-// can catch up.
+// "Then don't make the visitors wait for that disk," says our colleague. With a **queue**, a server accepts a task immediately, and does it
+// when it has time. But that would not shorten the bar either. The site would accept 50 uploads a second and store only 40, so after an
+// hour [36,000 pictures would be waiting](#A-queue-for-uploads). **A queue postpones work, and does not reduce it.** It is the right tool
+// for a short burst, if a quiet period follows in which the disk can catch up.
 //
 // ## 4 · Relieve the bottleneck
 //
-// Ever since we added shards, the upload disk has been the bottleneck. Let's add a second one, and compare all our designs.
-
-// %%
-String[] designs = {"one machine", "+ upload machine", "+ shards", "+ cache",
-        "+ queue", "+ 2nd upload machine"};
-double[] capacities = {one, split, capacity(4, 1, ImageServer::new),
-        capacity(4, 1, CachingServer::new), capacity(4, 1, QueuingServer::new),
-        capacity(4, 2, QueuingServer::new)};
-chart("The site's capacity after each change").y("requests per second").yFrom(0)
-        .subtitle("each change is added to those before it")
-        .bars("", designs, capacities)
-
-// %% [markdown]
-// With a capacity of 800, we are ready for next month. Was the cache a waste, then? `ruleSwitch(1, …)` runs an experiment twice: without
-// the line marked `RULE 1`, so that the cache stays empty, and with it. We send 700 requests a second. Compare the longest waits, on the
-// right: each panel draws the amber to its own scale.
-
-// %%
-ruleSwitch(1, () -> disks(site(4, 2, CachingServer::new, 700)))
-
-// %% [markdown]
-// Without the cache, the bottleneck is back at the read disks, and `read0` holds the site to less than 600. To reach 800, we need the
-// very cache that gained us nothing before. So there is no best building block, but there is a method:
+// What does help is a second upload machine. Add it in the picture: with a capacity of 800, we are ready for next month. Was the cache a
+// waste, then? Choose 700 requests a second, and switch it off.
+//
+// Without the cache, the bottleneck is back at the read disks, and `read0` holds the site to about 500. To reach 800, we need the very
+// cache that gained us nothing before. So there is no best building block, but there is a method:
 //
 // 1. For each part, work out how many milliseconds of work it gets per request *to the site*, on average.
 // 2. Find the part with the most. It is the bottleneck, and the capacity is 1,000 divided by its milliseconds.
@@ -281,16 +218,40 @@ ruleSwitch(1, () -> disks(site(4, 2, CachingServer::new, 700)))
 // **Why it works.** No disk can do more than a second of work per second. A change that leaves the busiest disk's work as it was also
 // leaves that limit as it was.
 //
-// **What our model leaves out.** Only disks take time here; a real bottleneck may be a processor or a network link. New pictures
-// are never copied to the read machines, which would give their disks more work. And our visitors arrive at even intervals. Real ones
-// come in bunches, so long waits begin well
-// below 100% utilization, and a real site needs capacity to spare.
+// **What our model leaves out.** Only disks take time here; a real bottleneck may be a processor or a network link. New pictures are never
+// copied to the read machines, which would give their disks more work. And our visitors arrive at even intervals. Real ones come in
+// bunches, so long waits begin well below 100% utilization, and a real site needs capacity to spare.
 
 // %% tags=["check"]
 {
-    assert Arrays.equals(capacities, new double[] {114, 159, 400, 400, 400, 800}) : Arrays.toString(capacities);
+    var capacities = List.of(one, split, capacity(4, 1, ImageServer::new), capacity(4, 1, CachingServer::new),
+            capacity(4, 1, QueuingServer::new), capacity(4, 2, CachingServer::new));
+    assert capacities.equals(List.of(114L, 159L, 400L, 400L, 400L, 800L)) : capacities;
+    java.util.function.BiFunction<distsys.see.interactive.States, List<String>, Integer> press = (states, names) -> {
+        int state = states.start();
+        for (String name : names) {                  // a machine's row, or an option of a choice
+            var control = states.controls(state).stream().filter(c -> c.name().equals(name) || c.labels().contains(name)).findFirst();
+            state = control.orElseThrow().targets().get(Math.max(0, control.orElseThrow().labels().indexOf(name)));
+        }
+        return state;
+    };
+    Site plain = (readers, uploaders) -> trial(readers, uploaders, ImageServer::new);
+    var grown = addMachines(plain).states();
+    assert grown.caption(grown.start()).text().matches("✗.*read0.* 159 .*") : grown.caption(grown.start());
+    assert grown.caption(press.apply(grown, List.of("100"))).text().matches("✓.*read0 would fill first, at 159 .*");
+    assert grown.caption(press.apply(grown, List.of("500", "read machines: number 2"))).text().contains("most popular cat") : "hot spot";
+    assert grown.caption(press.apply(grown, List.of("500", "read machines: number 4"))).text().matches("✗.*upload0.* 400 .*");
+    var cached = addCache(plain, (readers, uploaders) -> trial(readers, uploaders, CachingServer::new)).states();
+    String second = "upload machines: number 2";
+    assert cached.caption(cached.start()).equals(cached.caption(press.apply(cached, List.of("off")))) : "the cache gains nothing";
+    assert cached.caption(press.apply(cached, List.of(second, "700"))).text().matches("✓.* 800 .*");
+    assert cached.caption(press.apply(cached, List.of(second, "700", "off"))).text().matches("✗.*read0, which holds.*");
+    String before = cached.description(cached.start()), after = cached.description(press.apply(cached, List.of(second)));
+    assert before.split("upload0")[0].equals(after.split("upload0")[0]) : "an upload machine leaves the reads alone: " + after;
+    long favourite = plain.run(1, 0).trace().ofKind(Kind.SEND, "Request").stream().filter(e -> e.message().number("picture") == 0).count();
+    assert Math.abs(favourite - 300) < 40 : favourite;
     long uncached = capacity(4, 2, ImageServer::new);
-    assert uncached > 480 && uncached < 600 : uncached;
+    assert Math.abs(uncached - 500) < 25 : uncached;
     assert Math.abs(accepted[5] - 250) <= 1 && Math.abs(stored[5] - 200) <= 1 : accepted[5] + " " + stored[5];
     assert site(1, 0, ImageServer::new, 100).run(seconds(2)).uses().stream().allMatch(job -> job.ends() - job.asked() < 50e6);
     assert site(1, 0, ImageServer::new, 150).run(seconds(2)).uses().stream()
@@ -333,10 +294,11 @@ class MyCapacity implements java.util.function.DoubleBinaryOperator {
 grade("10-bottleneck", MyCapacity.class)
 
 // %% [markdown]
-// ## 5 · Everyone wants the same cat
+// ## 5 · The load that a cache lets through
 //
-// Our site now depends on its caches. One day cat 7 is in the news, and six visitors ask for it within a few milliseconds. It is not in
-// the cache yet. Does the disk read it only once?
+// Our capacity of 800 now depends on the caches keeping reads away from the disks, above all those of popular pictures. But a picture can
+// become popular before it is cached. One day cat 7 is in the news, and six visitors ask for it within a few milliseconds. How much of that
+// work does the cache spare the disk?
 
 // %%
 // One server with a simulated disk, and a script that sends it six requests.
@@ -349,19 +311,21 @@ var rush = cluster(1, CachingServer::new).machine(oneDisk()).client("fans", fans
 diskJobs(rush)
 
 // %% [markdown]
-// The picture enters the cache only when the first read has *finished*. All the requests that arrive before then miss too, and each
-// orders its own read. This is a **cache stampede**. The busier the disk, the longer the first read takes, and the more requests join in.
+// None of it. The picture enters the cache only when the first read has *finished*. All the requests that arrive before then miss too, and
+// each orders its own read, so the disk does 42 ms of work where 7 would do. This is a **cache stampede**: the hot spot is back, in spite
+// of the cache. It is worst at a bottleneck, because the busier the disk, the longer the first read waits, and the more requests join in.
 //
-// The repair is to remember which pictures are already being fetched. We give that job to a **proxy**, a server that passes on requests
-// and responses between the visitors and the machine that stores the pictures:
+// Step 3 of our method gives us three choices. More shards cannot divide one picture, and a faster disk would still read it several times.
+// But we can *avoid* the repeated reads, by remembering which pictures are already being fetched. We give that job to a **proxy**, a server
+// that passes on requests and responses between the visitors and the machine that stores the pictures:
 //
 // 1. When a visitor asks for a picture, the proxy adds the visitor to that picture's waiting list.
 // 2. Only if the list is new does it fetch the picture from the store.
 // 3. When the store responds, the proxy answers everyone on the list, and removes the list.
 //
 // This is **collapsed forwarding**, or *request coalescing*. A list exists exactly as long as its fetch is in flight, so there are never
-// two fetches for one picture at a time. A cache helps the requests that come *after* a fetch, and collapsing helps those that come
-// *during* it.
+// two fetches for one picture at a time. A cache spares the disk the requests that come *after* a fetch, and collapsing spares it those
+// that come *during* one.
 
 // %% jupyter={"source_hidden": true}
 // Drawing: three visitors and the library's proxy
@@ -370,9 +334,8 @@ threeRequestsOneFetch()
 // %% [markdown]
 // ### Your turn: one fetch for many readers
 //
-// Write `MyProxy`, a proxy between visitors, here called *readers*, and a store. Each picture has a name, its *key*. The library's
-// `Forwarder` is a node that
-// turns each message into a call of one of your methods.
+// Protect the bottleneck from a stampede: write `MyProxy`, a proxy between visitors, here called *readers*, and a store. Each picture has a
+// name, its *key*. The library's `Forwarder` is a node that turns each message into a call of one of your methods.
 //
 // | method | is called when |
 // |---|---|
@@ -429,6 +392,7 @@ trio.touch().measure("visitors served", run -> served(run))  // shown after each
 
 // %% tags=["check"]
 {
+    assert rush.uses().stream().mapToLong(job -> job.ends() - job.begins()).sum() == 42_000_000 : rush.uses();
     assert rush.uses().size() == 6 && trio.sent("Fetch") == 1 && served(trio) == 3 : served(trio);
     for (String type : List.of("Fetch", "Fetched")) {
         long sent = trio.trace().ofKind(Kind.SEND).stream().filter(e -> e.type().equals(type)).findFirst().orElseThrow().seq();
@@ -545,6 +509,48 @@ readThroughLargeSite()
 
 // %% [markdown]
 // ## Going further
+
+// %% [markdown]
+// ### A queue for uploads
+//
+// Section 3 claimed that a queue cannot raise the capacity. This server acknowledges an upload immediately, and its queue is simply the
+// line of jobs in front of the disk.
+
+// %%
+class QueuingServer extends CachingServer {
+    int accepted, stored;                        // uploads so far
+
+    @Override void handle(NodeId visitor, Request r) {
+        if (r.upload()) {
+            send(visitor, new Response(r.id())); // before the disk has done anything
+            accepted++;
+        }
+        super.handle(visitor, r);
+    }
+    @Override void finish(NodeId visitor, Request r) {
+        if (r.upload()) stored++;
+        else super.finish(visitor, r);
+    }
+}
+
+// %%
+int perSecond = 500;                             // try 350
+double[] times = {0, 1, 2, 3, 4, 5};
+double[] accepted = new double[times.length], stored = new double[times.length];
+for (int t = 1; t < times.length; t++) {
+    var run = site(4, 1, QueuingServer::new, perSecond).run(ms((int) (1e3 * times[t])));
+    var uploader = (QueuingServer) run.node(4);
+    accepted[t] = uploader.accepted;
+    stored[t] = uploader.stored;
+}
+chart("Uploads accepted, and uploads really stored").x("time (s)").y("uploads so far")
+        .subtitle(perSecond + " requests a second")
+        .line("accepted", times, accepted).line("stored", times, stored)
+
+// %% [markdown]
+// Every upload now gets a quick response, so the site looks healthy. But it accepts 50 uploads a second and stores only 40. The gap
+// between the lines is the queue. After an hour it holds 36,000 pictures, and a new one waits a quarter of an hour, if memory has not run
+// out first. A crash loses them all, unless the queue has disks of its own.
 
 // %% [markdown]
 // ### 7 · More about the blocks
@@ -707,7 +713,7 @@ assert 1e6 / copiesPerSecond < 10 && Math.abs(extraLookups(1e6) - 20) < 2 : extr
 //
 // ### Further
 //
-// - In section 4, use four machines for uploads. Predict the next bottleneck, and then look at the disks.
+// - Use four machines for uploads. Predict the next bottleneck, and then call `capacity(4, 4, CachingServer::new)`.
 // - Change `Visitors` so that they request only three pictures. How much do the shards help now, and how much does the cache?
 // - Let `Visitors` arrive at random, with `random().exponential(…)` around their interval. How long is the longest wait at 100 requests a
 //   second?

@@ -4,10 +4,8 @@ import static distsys.Lab.cluster;
 import static distsys.Lab.constant;
 import static distsys.Lab.micros;
 import static distsys.Lab.ms;
-import static distsys.Lab.seconds;
 import static distsys.Lab.sketch;
 
-import distsys.Cluster;
 import distsys.ClusterView;
 import distsys.Run;
 import distsys.Sketch;
@@ -18,7 +16,6 @@ import distsys.model.Machine;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.model.Work;
-import distsys.see.Busy;
 import distsys.see.Queues;
 import distsys.see.StateTimeline;
 import distsys.trace.Kind;
@@ -84,17 +81,6 @@ public final class BuildingBlockFigures {
         double[] seconds = new double[run.nodes().size()];
         for (var job : run.uses()) seconds[job.node().index()] += (job.ends() - job.begins()) / 1e9;
         return Arrays.stream(seconds).max().orElseThrow();
-    }
-
-    /** Three seconds in the life of each of a site's disks. */
-    public static Busy disks(Cluster<?> site) {
-        var run = site.run(seconds(3));
-        var late = run.uses().stream().filter(job -> job.ends() - job.asked() > 200e6)
-                .map(job -> job.node().name()).distinct().toList();
-        String title = late.isEmpty() ? "Every disk job is done within 200 ms"
-                : "Requests pile up at " + String.join(" and ", late);
-        long perSecond = Math.round(run.sent("Request") / 3.0);
-        return run.busy().title(title).subtitle(perSecond + " requests a second to the whole site");
     }
 
     /** A row for each request that reached the disk. */
