@@ -10,6 +10,7 @@
 // %% tags=["setup"]
 import static distsys.Lab.*;
 import static distsys.figures.AvailableTransactionFigures.*;
+import static distsys.figures.TransferBoard.*;
 import distsys.algo.consistency.Story;
 import distsys.algo.hat.*;
 import distsys.algo.hat.Replica.Rule;
@@ -33,8 +34,8 @@ bars(audit(Eager::new, "Copy", AMERICA, AMERICA)).title("The clerk finds that 30
 // sees one write of a transaction and misses the other. This is a **fractured read**, a form of lesson 50b's read skew.
 //
 // We want *atomic visibility*: a reader sees the whole transaction or none of it. We could lock both accounts on both servers, but then a
-// broken link would close the bank. We will repair this transfer without making any client wait. Then we will meet a failure that no such
-// repair can fix.
+// broken link would close the bank. This lesson has two results. **A store can show whole transactions without making any client wait.
+// But it cannot stop two transactions from overwriting each other.**
 //
 // | | |
 // |---|---|
@@ -44,16 +45,34 @@ bars(audit(Eager::new, "Copy", AMERICA, AMERICA)).title("The clerk finds that 30
 // | **Assumptions** | *network:* delays and reorders; a partition holds messages back until it heals; a client can always reach some server · *nodes:* do not crash · *clocks:* not used |
 
 // %% [markdown]
-// ## 1 · Hide instead of waiting
+// ## 1 · What is possible without waiting
 //
 // A store is **highly available** if every server that a client can reach responds, even during a partition. This is CAP's availability,
 // and it forbids **coordination**: waiting for another server before responding. Servers may still talk in the background. They may not
 // cheat by aborting everything: a transaction must eventually commit, unless it has a reason of its own to abort, such as an empty
 // account. Such transactions are **highly available transactions** (HATs).
 //
-// One guarantee is easy. A client keeps its writes to itself until it commits, so servers never hold uncommitted data, and there are no
-// dirty reads. At the commit, it gives its transaction a unique number and sends the writes to any server. Ann's transfer is transaction
-// 1:
+// Peter Bailis and his colleagues asked which of the known guarantees such a store can give, and this map is their result. Lesson 50b's
+// isolation levels are on the left, and lesson 50's models on the right. An arrow leads from a stronger model to a weaker one. Some highly
+// available store can keep each green model, but none can guarantee a red one.
+
+// %%
+boolean sticky = false;        // true: each client stays with one server
+availabilityMap(sticky)
+
+// %% [markdown]
+// On the right, even read your writes is red. If Ann pays in Europe and then asks America during a partition, her write is simply not
+// there. *Try it:* make the clients sticky. Ann's own server always has her writes, and three more models turn green. They are **sticky
+// available**: Ann is served as long as she can reach *her* server.
+//
+// Our subject is the border on the left. The highest green box, *monotonic atomic view*, is the form of atomic visibility that our clerk
+// needs. We will build it with three rules, and then prove that the red boxes above it are out of reach.
+//
+// ## 2 · Hide instead of waiting
+//
+// Read committed is easy, because it demands committed values, not recent ones. A client keeps its writes to itself until it commits, so
+// servers never hold uncommitted data. At the commit, it gives its transaction a unique number and sends the writes to any server. Ann's
+// transfer is transaction 1:
 //
 // | a `Write` has | `transaction()` | `key()` | `value()` | `keys()`: all that the transaction wrote |
 // |---|---|---|---|---|
@@ -64,7 +83,7 @@ bars(audit(Eager::new, "Copy", AMERICA, AMERICA)).title("The clerk finds that 30
 // that difficulty: every write and every read travels alone.
 //
 // The library's `AtomicServer` sends a `Copy` of each write to all servers, including itself, and calls `arrived` at each. Here is the
-// server from the picture. Ignore `complete` and `atLeast` for now.
+// server from the opening picture. Ignore `complete` and `atLeast` for now.
 
 // %%
 class Eager extends AtomicServer {
@@ -82,9 +101,6 @@ class Eager extends AtomicServer {
 // %% [markdown]
 // America must answer the clerk, but it need not answer with the newest value that it has. The debit's list of keys tells it that a
 // second write is on its way. So it can **hide** the debit until the credit is there too.
-//
-// Our helper `audit` repeats the opening run with another server class. Its other arguments say which message to America is slow, and
-// where the clerk reads Ann's balance and then Bob's.
 
 // %%
 class WholeHere extends Eager {
@@ -100,23 +116,24 @@ class WholeHere extends Eager {
     void haveAll(int transaction) { show(transaction); }
     void show(int transaction) { shown.putAll(here.get(transaction)); }
 }
-bars(audit(WholeHere::new, "Copy", AMERICA, AMERICA))
 
 // %% [markdown]
-// The red bar is gone. The clerk gets stale balances, but they add up, and he gets them as quickly as before. **The write waits, so that
-// the reader does not have to.**
+// A reader may now get stale balances, but gets them as quickly as before. **The write waits, so that the reader does not have to.**
 //
-// ## 2 · The clerk asks two servers
-//
-// A client may use any server that it can reach. This time the clerk reads Ann's balance in Europe, and Bob's in America.
+// On the board below, you are the network: a message arrives only when you press it. First let the clerk ask America for both balances,
+// and see that they add up. Then press **Reset**, and try to show him half of the transfer.
 
-// %%
-bars(audit(WholeHere::new, "Copy", EUROPE, AMERICA))
+// %% tags=["recorded"]
+// Level: Round 1, hide it until it is whole
+firstRound(WholeHere::new, server -> new Memory(server.shown, server.here, null))
 
 // %% [markdown]
-// Each server's balances add up at every moment, yet the 30 euros are missing again. America could have done nothing better: it did not
-// have the credit, and was not allowed to wait for it. The mistake was Europe's. By showing the debit, it made a promise that America
-// could not keep.
+// A client may use any server that it can reach, and that is how you win. The clerk reads Ann's 70 in Europe, and then Bob's 100 in
+// America. Each server's balances add up at every moment, yet the 30 euros are missing again. America could have done nothing better: it
+// did not have the credit, and was not allowed to wait for it. The mistake was Europe's. By showing the debit, it made a promise that
+// America could not keep.
+//
+// ## 3 · Hide until it is everywhere
 //
 // So a server must hide a transaction until *every* server has all of it. A server reports that it has all the writes with `tellAll`.
 // This sends `Complete` to all `servers()`, including itself, and calls `complete` at each.
@@ -135,7 +152,6 @@ class Everywhere extends WholeHere {
         show(transaction);
     }
 }
-bars(audit(Everywhere::new, "Copy", EUROPE, AMERICA))
 
 // %% [markdown]
 // Europe now shows the old balances until America's report arrives. The reports may remind you of the votes in two-phase commit. But the
@@ -203,43 +219,39 @@ class MyServer extends AtomicServer {
 grade("53-atomic-view", MyServer.class)
 
 // %% [markdown]
-// ## 3 · Is that enough?
-//
-// Now you are the network. Both servers run `Everywhere`, and both have received the whole transfer. Can you still make the clerk miss 30
-// euros?
-
-// %% tags=["recorded"]
-// Level: The missing 30 euros
-var game = search(Everywhere::new).play().actions(Clerk.Begin.class);
-String copying = Arrays.stream(game.solution().split("; ")).filter(move -> move.contains("Put") || move.contains("Copy"))
-        .collect(Collectors.joining("; "));
-assert !game.after(copying).solution().isEmpty();
-game.after(copying).named("missing-euros", "The missing 30 euros")
-        .story("Both servers have both writes, and have sent their reports. The clerk will read Ann in Europe, then Bob in America.")
-        .goal("Can the clerk count less than 200 euros?").nudge("What must reach a server before it shows the transfer?")
-        .reasons("Both servers have both writes.", "Both servers show the transfer at the same moment.")
-        .cards((node, card) -> {
-            if (node instanceof Everywhere server) {
-                card.row("shows", server.shown.isEmpty() ? "100, 100" : "70, 130");
-                card.row("reports", server.complete.getOrDefault(1, Set.of()).size());
-            } else if (node instanceof Clerk clerk) card.row("Ann", clerk.ann()).row("total", total(clerk));
-            else card.row("has paid", 30);
-        })
-        .label(AtomicServer.Complete.class, "green", m -> "complete")
-        .label(AtomicServer.Read.class, "blue", m -> "read " + m.key())
-        .label(AtomicServer.Holds.class, "violet", m -> m.key() + ": " + (m.write() == null ? 100 : m.write().value()))
-        .code("complete", "show", "read")
-        .moral("Every server has the transfer, but they do not all learn that at the same moment.")
-
-// %% [markdown]
-// So far we have delayed a write. Let's delay a report instead.
+// ## 4 · Are two rules enough?
 
 // %%
+var enough = "No server shows the transfer until both have all of it. "
+        + "Can the clerk still count less than 200 euros?";
+predict(enough, "", "no", "only if a message is lost",
+        "yes, even if no message is lost")
+
+// %% [markdown]
+// Test your guess on the board, where both servers now run `Everywhere`. The green messages are their reports. Deliver the credit first,
+// and watch what each server hides as the reports arrive.
+
+// %% tags=["recorded"]
+// Level: Round 2, hide it until it is everywhere
+secondRound(Everywhere::new, server -> new Memory(server.shown, server.here, server.complete))
+
+// %% [markdown]
+// Compare your game with this run, in which one report is slow.
+
+// %% jupyter={"source_hidden": true}
+// Drawing: Europe's report takes longer to reach America than the clerk's read
 bars(audit(Everywhere::new, "Complete", EUROPE, AMERICA))
 
 // %% [markdown]
-// Europe has both reports, and shows the transfer. America has both writes, but not Europe's report, so it is still hiding them. Another
-// round of reports would only move the gap, because the last message of that round could be slow too.
+// Europe has both reports, and shows the transfer. America has both writes, but not Europe's report, so it is still hiding them.
+
+// %% jupyter={"source_hidden": true}
+// The answer to the prediction, from a search of every order of the messages
+reveal(enough, canHeMissMoney(Everywhere::new))
+
+// %% [markdown]
+// Another round of reports would only move the gap, because the last message of that round could be slow too. The servers cannot all
+// start showing a transaction at the same moment.
 //
 // But the clerk knows what America is missing. He has been shown a write of transaction 1, and that happens only when transaction 1 is
 // everywhere. **The reader can carry the news.** The debit lists Bob among its keys, so the clerk asks for "Bob, from transaction 1 or
@@ -255,30 +267,19 @@ class Atomic extends Everywhere {
         answer(reader, key, write);
     }
 }
-bars(audit(Atomic::new, "Complete", EUROPE, AMERICA))
-    .message("Read Bob", "at least {atLeast}")
 
 // %% [markdown]
-// America still shows 100 to other readers, but gives this one the hidden 130. Rules 2 and 3 need each other: rule 2 makes sure that the
-// write is there, and rule 3 hands it out.
-//
-// That was one run. The method `search` has the model checker try every order of the messages, with and without rule 3. It looks for a
-// total below 200; section 5 returns to totals that are too high.
+// Play the moves that won round 2 again, and watch America's card while it answers the clerk. If you think that no order can win, press
+// **It's impossible** and pick the reason.
 
-// %%
-Exploration<Node<?>> search(Supplier<AtomicServer> server) {
-    return explore(2, server).with(1, () -> new Payer(EUROPE, 1, 30))
-        .with(1, () -> new Clerk(EUROPE, AMERICA))
-        .names("Europe", "America", "Ann", "clerk")
-        .always("no money is missing",                 // null: he is still reading
-            s -> total(s.node(3)) == null || total(s.node(3)) >= 200);
-}
+// %% tags=["recorded"]
+// Level: Round 3, the reader carries the news
+thirdRound(Atomic::new, Everywhere::new, server -> new Memory(server.shown, server.here, server.complete))
 
-// %%
-var everyOrder = ruleSwitch(3, () -> search(Atomic::new))
-    .show(found -> found.hasViolation() ? "Some order hides money from the clerk."
-            : "No order does, in " + found.states() + " states.");
-everyOrder
+// %% [markdown]
+// America still shows 100 to other readers, but gives this one the hidden 130. No order of the messages makes him miss money now. Rules 2
+// and 3 need each other: rule 2 makes sure that the write is there, and rule 3 hands it out. You may have made him count too *much*,
+// though; section 6 returns to that.
 
 // %% [markdown]
 // ### Stage 2: the reader's number
@@ -298,24 +299,14 @@ everyOrder
 grade("53-atomic-view", MyServer.class)
 
 // %% [markdown]
-// ## 4 · Two transfers
+// ## 5 · Two transfers
 //
 // While Ann pays Bob 30 in Europe, Bob pays Ann 10 in America. Both start from balances of 100. His transfer is transaction 2, and writes
-// Ann = 110 and Bob = 90. Our helper `Payer` commits it, and `delayed` slows down Europe's report of transaction 1.
-// `bank` builds the two servers and Ann, and `balances` draws what they show.
+// Ann = 110 and Bob = 90. Both servers run `Atomic`, and Europe's report of transaction 1 is slow.
 
-// %%
-Run<Node<?>> twoTransfers(Supplier<AtomicServer> server) {
-    var run = bank(server).with(1, () -> new Payer(AMERICA, 2, -10))  // Ann pays -10
-        // Bob is node 3. His writes take a little longer to reach America.
-        // A Lag takes: from, until, senders, receivers, extra delay.
-        .fault(new Fault.Lag(ms(0), ms(1), List.of(3), List.of(AMERICA), ms(40)))
-        .names("Europe", "America", "Ann", "Bob").run();
-    return delayed(run, "Complete(transaction=1");
-}
-balances(twoTransfers(Atomic::new)).rows("Europe", "America")
-    .messages(e -> e.type().equals("Complete") ? label(e) : "")  // only the reports
-    .title("Do the servers end with the same balances?")
+// %% jupyter={"source_hidden": true}
+// Drawing: two transfers become complete in a different order on each side
+reports(twoTransfers(Atomic::new)).title("Do the servers end with the same balances?")
 
 // %% [markdown]
 // The servers now disagree forever. Our `show` overwrites whatever was there, and the two transactions became complete in a different
@@ -336,7 +327,7 @@ balances(twoTransfers(Atomic::new)).rows("Europe", "America")
 grade("53-atomic-view", MyServer.class)
 
 // %% [markdown]
-// ## 5 · The whole protocol
+// ## 6 · The whole protocol
 //
 // 1. A client sends its writes only when it commits. Each carries the transaction's number and its list of keys, and is copied to all
 //    servers.
@@ -361,7 +352,7 @@ grade("53-atomic-view", MyServer.class)
 // **What we left out.** A real server saves writes to disk before it reports them, repeats lost messages, and discards old versions. With
 // shards, only the servers that store a transaction's keys take part.
 //
-// ## 6 · What hiding cannot do
+// ## 7 · What hiding cannot do
 //
 // Here are the two transfers again, on our finished server.
 
@@ -369,7 +360,7 @@ grade("53-atomic-view", MyServer.class)
 // Recorded: the servers agree, and a transfer is lost
 var agreed = twoTransfers(MyServer::new);
 for (int i = 0; i < 2; i++) assert ((MyServer) agreed.node(i)).shown.get("Ann").value() == 110;
-balances(agreed).rows("Europe", "America").messages(e -> e.type().equals("Complete") ? label(e) : "").tone("harm", "Ann 110")
+reports(agreed).tone("harm", "Ann 110")
         .title("The servers agree, but Ann's payment is gone").subtitle("after both transfers, Ann should have 80 and Bob 120")
 
 // %% [markdown]
@@ -383,29 +374,11 @@ balances(agreed).rows("Europe", "America").messages(e -> e.type().equals("Comple
 //
 // We assumed nothing about the servers' code, so **no highly available store can prevent lost updates**. The same argument works for
 // write skew. Snapshot isolation, repeatable read and serializability all forbid lost updates, so they all need coordination.
+// That is why they are red on the map.
 //
 // The bank could store "subtract 30" instead of "70", and add up the changes later. Then no payment would be lost. But Ann could still
 // withdraw her 100 euros on both continents, since each withdrawal is fine alone. A server can hide a write that it has, but it cannot
 // take account of one that has not reached it.
-//
-// ### The map
-//
-// Peter Bailis and his colleagues sorted the known models in this way. Isolation levels are on the left, and lesson 50's models on the
-// right. An arrow leads from a stronger model to a weaker one. Some highly available store can keep each green model, but none can
-// guarantee a red one.
-
-// %%
-boolean sticky = false;        // true: each client stays with one server
-availabilityMap(sticky)
-
-// %% [markdown]
-// On the left, we have built the highest green box. Below it is read committed, the default of many databases. Its definition demands
-// committed values, not recent ones, so it needs no coordination.
-//
-// On the right, hiding can also provide [three session guarantees](#Guarantees-for-a-session), but not read your writes. If Ann pays in
-// Europe and then asks America during a partition, her write is simply not there. *Try it:* make the clients sticky. Ann's server always
-// has her writes and can show them to her, and three more models turn green. They are **sticky available**: Ann is served as long as she
-// can reach *her* server.
 //
 // ## What to remember
 //
@@ -474,9 +447,30 @@ availabilityMap(sticky)
 // ## Going further
 
 // %% [markdown]
+// ### Let the model checker play
+//
+// The method `search` has the model checker try every order of the messages, while the clerk reads Ann's balance in Europe and Bob's in
+// America. It looks for a total below 200, with and without rule 3.
+
+// %%
+Exploration<Node<?>> search(Supplier<AtomicServer> server) {
+    return explore(2, server).with(1, () -> new Payer(EUROPE, 1, 30))
+        .with(1, () -> new Clerk(EUROPE, AMERICA))
+        .names("Europe", "America", "Ann", "clerk")
+        .always("no money is missing",                 // null: he is still reading
+            s -> total(s.node(3)) == null || total(s.node(3)) >= 200);
+}
+
+// %%
+var everyOrder = ruleSwitch(3, () -> search(Atomic::new))
+    .show(found -> found.hasViolation() ? "Some order hides money from the clerk."
+            : "No order does, in " + found.states() + " states.");
+everyOrder
+
+// %% [markdown]
 // ### All twenty models
 //
-// Our map shows the models that you have met. The paper's table 3 classifies twenty.
+// The map in section 1 shows the models that you have met. The paper's table 3 classifies twenty.
 
 // %%
 var question = "How many of the twenty models are possible "
@@ -640,6 +634,15 @@ Database.h2().levels()
     var safe = search(Atomic::new);
     assert safe.holds("no money is missing") && safe.isExhaustive() && everyOrder.text().contains("Rule off: ✗") : everyOrder.text();
     assert search(Atomic::new).always("not 230", s -> !Objects.equals(total(s.node(3)), 230)).hasViolation() : "earlier reads";
+    var first = firstRound(WholeHere::new, server -> new Memory(server.shown, server.here, null));
+    var second = secondRound(Everywhere::new, server -> new Memory(server.shown, server.here, server.complete));
+    var third = thirdRound(Atomic::new, Everywhere::new, server -> new Memory(server.shown, server.here, server.complete));
+    assert first.solution().split("; ").length == 6 && first.solution().matches(".*>Europe Read.*>America Read.*") : first.solution();
+    assert second.solution().split("; ").length == 8 && !second.solution().contains("lose") : second.solution();
+    assert third.solution().isEmpty() && canHeMissMoney(Atomic::new).equals("no") && canHeMissMoney(Everywhere::new).startsWith("yes");
+    var again = third.replay(second.solution().substring(0, second.solution().lastIndexOf("; ")));
+    assert ((Atomic) again.node(AMERICA)).shown.isEmpty()
+            && again.trace().ofKind(Kind.SEND).getLast().payload().contains("130") : "the winning moves get the hidden credit";
     var split = twoTransfers(Atomic::new);
     assert ((Atomic) split.node(EUROPE)).shown.get("Ann").value() == 110 && ((Atomic) split.node(AMERICA)).shown.get("Ann").value() == 70;
 

@@ -123,13 +123,13 @@ public final class AvailableTransactionFigures {
     }
 
     /** Two servers, and Ann, who pays Bob 30 in Europe. */
-    public static Cluster<Node<?>> bank(Supplier<AtomicServer> server) {
+    private static Cluster<Node<?>> bank(Supplier<AtomicServer> server) {
         return cluster(2, server).with(1, () -> new Payer(EUROPE, 1, 30)).latency(constant(ms(10)))
                 .fault(new Fault.Late(ms(0), ms(1), "Put", ms(15)));
     }
 
     /** The same run, but the last message from Europe to America that begins so is slow. */
-    public static Run<Node<?>> delayed(Run<Node<?>> run, String message) {
+    private static Run<Node<?>> delayed(Run<Node<?>> run, String message) {
         return run.trace().ofKind(Kind.SEND).reversed().stream()
                 .filter(e -> e.from().index() == EUROPE && e.to().index() == AMERICA)
                 .filter(e -> e.payload().startsWith(message))
@@ -144,8 +144,23 @@ public final class AvailableTransactionFigures {
         return delayed(run, slow);
     }
 
+    /** Ann pays Bob 30 in Europe while he pays her 10 in America. Europe's report is slow. */
+    public static Run<Node<?>> twoTransfers(Supplier<AtomicServer> server) {
+        int bob = 3;
+        var run = bank(server).with(1, () -> new Payer(AMERICA, 2, -10))
+                .fault(new Fault.Lag(ms(0), ms(1), List.of(bob), List.of(AMERICA), ms(40)))
+                .names("Europe", "America", "Ann", "Bob").run();
+        return delayed(run, "Complete(transaction=1");
+    }
+
+    /** The servers of a run of {@link #twoTransfers}, with no messages but their reports. */
+    public static StateTimeline reports(Run<?> run) {
+        return balances(run).rows("Europe", "America")
+                .messages(e -> e.type().equals("Complete") ? label(e) : "");
+    }
+
     /** The balances that each server shows. It reads the field shown. */
-    public static StateTimeline balances(Run<?> run) {
+    private static StateTimeline balances(Run<?> run) {
         return run.timeline()
                 .states("Ann {shown.Ann.value}, Bob {shown.Bob.value}"
                         + " | Ann {shown.Ann.value}, Bob 100"
@@ -157,7 +172,7 @@ public final class AvailableTransactionFigures {
     }
 
     /** The words on a message's arrow; none if it is not drawn. */
-    public static String label(Event e) {
+    private static String label(Event e) {
         var m = e.message();
         return switch (e.type()) {
             case "Copy" -> m.part("write").text("key") + " = " + m.part("write").text("value");
@@ -171,7 +186,7 @@ public final class AvailableTransactionFigures {
     /** A run of {@link #audit}. */
     public static StateTimeline bars(Run<Node<?>> run) {
         return balances(run).states("total {total}").messages(AvailableTransactionFigures::label)
-                .rows("Europe", "America", "clerk").tone("work", "Europe:", "America:", "at least")
+                .rows("Europe", "America", "clerk").tone("work", "Europe:", "America:")
                 .title("The clerk counts " + total(run.node(3)) + " euros");
     }
 
