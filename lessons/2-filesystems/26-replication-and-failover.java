@@ -11,6 +11,7 @@
 import static distsys.Lab.*;
 import static distsys.figures.FailoverFigures.*;
 import distsys.algo.failover.*;
+import distsys.figures.FenceGroups;
 import distsys.run.Fault;
 import distsys.stores.Store;
 import distsys.stores.StoreTable;
@@ -29,8 +30,7 @@ lostInFailover()
 // backup has B, n1 *acknowledges* the write: it promises Ann that B is safe.
 //
 // But a separate node, the *controller*, has heard nothing from n1 for a while. It concludes that n1 is dead, and *promotes* n2 to be the
-// new primary. Such a takeover is called a **failover**, and this one erases B. You might think that it takes two crashes to lose a write
-// that is on two servers. Here it took only a bad network.
+// new primary. Such a takeover is called a **failover**, and this one erases B, although B was on two servers and neither crashed.
 //
 // | | |
 // |---|---|
@@ -320,15 +320,11 @@ grade("59-failover", MyController.class)
 
 // %%
 List<String> lost(List<Node<?>> nodes) {
-    Replica newest = null;
-    for (var node : nodes) {
-        if (node instanceof Replica r && r.role == Replica.Role.PRIMARY
-                && (newest == null || r.epoch > newest.epoch)) newest = r;
-    }
+    var newest = nodes.stream().map(node -> node instanceof Replica r ? r : null)
+            .filter(r -> r != null && r.role == Replica.Role.PRIMARY)
+            .max(Comparator.comparing(r -> r.epoch)).orElse(null);
     if (newest == null || !(nodes.getLast() instanceof Ann ann)) return List.of();
-    var missing = new ArrayList<>(ann.acknowledged);
-    missing.removeAll(newest.log);
-    return missing;
+    return ann.acknowledged.stream().filter(w -> !newest.log.contains(w)).toList();
 }
 
 // %%
@@ -351,14 +347,7 @@ drawFailover(unfenced, lost(unfenced.nodes()))
 // **B is lost because the old primary kept working.** When B reaches n3, n2 is already the primary. But n3 has not yet heard of epoch 2, so
 // it helps n1 to acknowledge a write that n2 knows nothing about. Two servers are acting as the primary, which is called *split brain*.
 //
-// In this run, promoting n3 would have lost no acknowledged write. But choosing well is not enough. Suppose that we promote n3 while n1 can
-// still reach n2. Then n1, with n2's help, goes on acknowledging writes that n3 never sees. We have to stop the old primary first.
-//
-// <details><summary>Why doesn't n2 just add the missing writes afterwards?</summary>
-//
-// The two primaries may have made conflicting decisions. If B created order number 17, n2 may already have given that number to another
-// customer. So our servers simply discard such writes. In practice, someone has to recover them and settle the conflicts by hand.
-// </details>
+// Promoting n3 would have saved this run, but a better choice does not cure split brain. We have to stop the old primary first.
 //
 // ## 5 · With the fence
 //
@@ -385,12 +374,14 @@ drawFailover(unfenced, lost(unfenced.nodes()))
 class Supervisor extends BaseController {
     int replies, longest = -1;
     NodeId best;
-    Supervisor(int timeout) { super(timeout); }
-    @Override void failOver() { for (NodeId backup : servers().subList(1, 3)) send(backup, new Fence(2)); }
+    List<Integer> backups;                 // to be fenced
+    Supervisor(int timeout) { this(timeout, List.of(2, 3)); }
+    Supervisor(int timeout, List<Integer> backups) { super(timeout); this.backups = backups; }
+    @Override void failOver() { for (int backup : backups) send(members().get(backup), new Fence(2)); }
     @Override protected void receive(NodeId from, Object msg) {
         if (!(msg instanceof Fenced(int length))) { super.receive(from, msg); return; }
         if (length > longest) { best = from; longest = length; }
-        if (++replies == 2) promote(best, 2);
+        if (++replies == backups.size()) promote(best, 2);
     }
 }
 
@@ -408,30 +399,55 @@ drawFailover(fenced, lost(fenced.nodes()))
 // the write, say for garbage collection, and wake up after the failover. The check belongs where the write *arrives*. A growing number that
 // the receiver checks, like our epoch, is called a **fencing token**. It can protect any shared resource, such as a disk, from a former
 // owner.
-//
-// In this optional puzzle, the controller chooses the right backup, but there is no fence.
 
-// %% tags=["recorded"]
-// Level: The longer log
-distsys.levels.Levels.named("the-longer-log")
+// %% [markdown]
+// ### How many must be fenced?
+//
+// Must the controller always wait for every backup? Let's give n1 four of them, and let it wait until several have stored a write.
+
+// %%
+var howMany = "n1 acknowledges a write once two of its four backups have it. "
+        + "How many backups must a failover fence?";
+predict(howMany, "", "1", "2", "3", "4")
+
+// %% [markdown]
+// Now run the failover yourself. First get A to survive, and then see whether that is enough. What changes if n1 waits for one backup, or
+// for all four?
+
+// %%
+class Patient extends Replica {            // waits for several backups
+    final int needed;
+    Map<Have, Integer> copies = new HashMap<>();
+    Patient(int needed) { this.needed = needed; }
+    @Override protected void receive(NodeId from, Object msg) {
+        if (msg instanceof Have h && copies.merge(h, 1, Integer::sum) < needed) return;
+        super.receive(from, msg);
+    }
+}
+
+// %% jupyter={"source_hidden": true}
+// Drawing: a failover among five servers, for any choice of backups to fence
+new FenceGroups(Patient::new, Supervisor::new, Ann::new, nodes -> lost(nodes)).picture()
+
+// %% [markdown]
+// The fenced group must overlap *every* group that could acknowledge a write, like lesson 14's quorums. So if a write must be on *w* of *n*
+// servers, counting the primary, **fence at least *n* − *w* + 1**.
+
+// %% jupyter={"source_hidden": true}
+// The answer: the smallest fence that loses no write
+reveal(howMany, "" + new FenceGroups(Patient::new, Supervisor::new, Ann::new, nodes -> lost(nodes))
+        .fewestToFence(2))
 
 // %% [markdown]
 // ### Why is no acknowledged write lost?
 //
-// Take any write that n1 acknowledges. By rule 1, some backup has stored it. That backup must have done so *before* it was fenced, because
-// afterwards it refuses n1, so the write is in the log that it reported. Now both backups copied their logs from n1, which only ever
-// appends, so the longer log contains all of the shorter. Whichever backup stored the write, it is in the longer log, and that is the one
-// that the controller chooses. [The model checker agrees](#Is-every-rule-needed?), for one write and one failover.
-//
-// The argument never mentions time, or whether n1 is really dead. What it needs is an overlap, like that of lesson 14's quorums. An
-// acknowledged write is on at least two of our three servers, and we fence two, so some fenced server has it.
-//
-// In general, if a write must be on *w* of *n* servers, we must fence at least *n* − *w* + 1. Then one of them has the write, and the
-// unfenced ones are too few to acknowledge another.
+// Take any write that n1 acknowledges. Because of the overlap, a fenced backup has stored it. It must have done so *before* it was fenced,
+// so the write is in the log that it reported. All these logs are copies of n1's, which only ever grows, so the longest contains the
+// others, and that is the one that the controller chooses. The argument never mentions time, or whether n1 is really dead.
 //
 // ### Stage 2: fence first
 //
-// Now the silent primary may be alive, and either backup may be behind. No acknowledged write may be lost.
+// Back to three servers. Now the silent primary may be alive, and either backup may be behind. No acknowledged write may be lost.
 //
 // Instead of promoting, `look()` now begins a failover: it picks the next epoch, and calls `fence(server, epoch)` for the other two
 // servers. Set `fencing`, so that the next `look()` does not begin another one. Fencing also stops a healthy primary, so don't send a fence
@@ -488,24 +504,10 @@ grade("59-failover", MyController.class)
 //
 // ## 7 · What does the fence not do?
 //
-// The fence protects acknowledged writes, but it leaves four problems open.
-//
-// **Ann may not know what became of a write.** We saw that B survives if it reaches n3 just before the fence, and vanishes if it comes just
-// after. If Ann gets no answer, she cannot tell which happened, so she retries. The servers therefore need the duplicate filter of
-// [lesson 13](../1-the-problem/13-rpc-and-threads.ipynb), with the request ids in the log, so that the new primary knows them too.
-//
-// **Reads can be stale.** Suppose that Ann reads from n1 after the failover. No backup is involved, so none can object, and she gets old
-// data. To prevent that, a primary can check before each answer that its epoch is still current, by asking as many backups as a write
-// needs. It should also show only writes that a backup has, since the others may still vanish.
-//
-// **The timeout is still a guess.** A long one prolongs every real outage, and a short one replaces healthy primaries whenever they are
-// slow. With asynchronous replication, each needless failover can also lose writes, so some teams leave the decision to a person.
-//
-// **The service can still stop.** If a backup is unreachable as well as the primary, the controller has to wait. And if the controller
-// itself is down, there is no failover at all, which is why [lesson 44](../4-consensus/44-raft-election.ipynb) does without one.
-//
-// Our model also leaves out restarts. A server that forgot its epoch would obey the old primary again, so a real one must sync its epoch
-// and its log to disk before it replies.
+// The fence protects only acknowledged writes. If Ann gets no answer, she cannot tell what became of her write, and must retry. If she
+// reads from n1 after the failover, no backup can object, so she gets stale data. And if the controller is down, there is no failover at
+// all, which is why [lesson 44](../4-consensus/44-raft-election.ipynb) does without one. There is
+// [more on these limits](#What-the-fence-leaves-open) below.
 //
 // ## What to remember
 //
@@ -556,6 +558,40 @@ acknowledgedAndGone()
 // Discarding B does harm beyond the database, since what B created may be in an email or another store by now. In 2012, GitHub promoted a
 // backup that lacked recent writes. It reused row numbers that another store still referred to, and some users saw other users' private
 // data.
+//
+// Why doesn't the new primary just add the missing writes afterwards?
+// The two primaries may have made conflicting decisions. If B created order number 17, n2 may already have given that number to another
+// customer. So our servers simply discard such writes. In practice, someone has to recover them and settle the conflicts by hand.
+//
+// ### Choosing well is not enough
+//
+// In this puzzle, the controller chooses the right backup, but there is no fence.
+
+// %% tags=["recorded"]
+// Level: The longer log
+distsys.levels.Levels.named("the-longer-log")
+
+// %% [markdown]
+// ### What the fence leaves open
+//
+// The fence protects acknowledged writes, but it leaves four problems open.
+//
+// **Ann may not know what became of a write.** We saw that B survives if it reaches n3 just before the fence, and vanishes if it comes just
+// after. If Ann gets no answer, she cannot tell which happened, so she retries. The servers therefore need the duplicate filter of
+// [lesson 13](../1-the-problem/13-rpc-and-threads.ipynb), with the request ids in the log, so that the new primary knows them too.
+//
+// **Reads can be stale.** Suppose that Ann reads from n1 after the failover. No backup is involved, so none can object, and she gets old
+// data. To prevent that, a primary can check before each answer that its epoch is still current, by asking as many backups as a write
+// needs. It should also show only writes that a backup has, since the others may still vanish.
+//
+// **The timeout is still a guess.** A long one prolongs every real outage, and a short one replaces healthy primaries whenever they are
+// slow. With asynchronous replication, each needless failover can also lose writes, so some teams leave the decision to a person.
+//
+// **The service can still stop.** If a backup is unreachable as well as the primary, the controller has to wait. And if the controller
+// itself is down, there is no failover at all, which is why [lesson 44](../4-consensus/44-raft-election.ipynb) does without one.
+//
+// Our model also leaves out restarts. A server that forgot its epoch would obey the old primary again, so a real one must sync its epoch
+// and its log to disk before it replies.
 //
 // ### Would a test notice?
 //
@@ -996,6 +1032,26 @@ stores
         assert row[2].equals("0 %") || row[6].startsWith("✗") : row[1];
         for (int i : List.of(2, 3)) assert row[i].equals("100 %") ? row[i + 2].equals("2") : row[i + 2].contains("–") : row[1];
     }
+}
+
+// %% tags=["check"]
+{   // The picture. Its controls are the choice, then who stores A, then who is fenced.
+    var five = new FenceGroups(Patient::new, Supervisor::new, Ann::new, nodes -> lost(nodes));
+    var states = five.picture().states();
+    IntBinaryOperator press = (state, control) -> states.controls(state).get(control).targets().getFirst();
+    int threeFenced = press.applyAsInt(states.start(), 6), twoFenced = press.applyAsInt(threeFenced, 8);
+    assert states.caption(states.start()).text().contains("A and B are lost") : states.caption(states.start());
+    assert states.caption(threeFenced).text().matches(".*No acknowledged write is lost.* n3 has A.*") : states.caption(threeFenced);
+    assert states.caption(twoFenced).text().contains("A survives, but B is lost") : states.caption(twoFenced);
+    for (int state = 0; state < 3 * 256; state++) {
+        var controls = states.controls(state);
+        int w = 1 + List.of(1, 2, 4).get(controls.getFirst().value());
+        int holders = 1 + controls.subList(1, 5).stream().mapToInt(c -> c.value()).sum();
+        int fences = controls.subList(5, 9).stream().mapToInt(c -> c.value()).sum();
+        boolean isSafe = states.caption(state).text().contains("No acknowledged write is lost");
+        assert isSafe == (holders >= w && fences >= 5 - w + 1) : state + " " + states.caption(state);
+    }
+    assert five.fewestToFence(1) == 4 && five.fewestToFence(2) == 3 && five.fewestToFence(4) == 1 : "n - w + 1";
 }
 
 // %% tags=["check"] without="RULE 2"

@@ -37,7 +37,7 @@ public final class FailoverFigures {
 
     private FailoverFigures() {}
 
-    /** A node that knows the others: a controller, three servers and a client. It does nothing. */
+    /** A node that knows the others: a controller, the servers and a client. It does nothing. */
     public static class Member extends Node<Object> {
 
         /** What a server believes itself to be. */
@@ -50,13 +50,13 @@ public final class FailoverFigures {
             return members().get(0);
         }
 
-        /** n1, n2 and n3. */
+        /** From n1 on. */
         protected List<NodeId> servers() {
-            return members().subList(1, 4);
+            return members().subList(1, members().size() - 1);
         }
 
         protected NodeId client() {
-            return members().get(4);
+            return members().getLast();
         }
 
         protected void toOtherServers(Object msg) {
@@ -90,9 +90,9 @@ public final class FailoverFigures {
         }
 
         @Override protected void start() {
-            if (size() != 5) {
+            if (size() < 5) {
                 throw new IllegalArgumentException(
-                        "this lesson needs one controller, three servers and Ann");
+                        "this lesson needs one controller, at least three servers and Ann");
             }
             for (int i = 0; i < times.length; i++) {
                 if (times[i] == 0) {
