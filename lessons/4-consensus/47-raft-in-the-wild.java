@@ -1,13 +1,14 @@
 // %% [markdown] tags=["edition:6"]
 // # 47 · Raft in the wild
 //
-// **Raft makes servers agree on every write. So how can a read be out of date, and what does it cost to prevent that?**
+// **Raft needs a majority for every step. What does that buy a real service, and what does it cost?**
 //
-// A shop keeps the address of its database under the key `db`, on three Raft servers. Ann moves the database from the machine `old` to the
-// machine `new`, and updates the key. Once her write is acknowledged, she tells Bob to start the web server, which looks up the address.
+// A shop keeps the address of its database under the key `db`, in a small store that runs Raft. When Ann moves the database from the
+// machine `old` to the machine `new`, she updates the key. Every web server looks it up before it can take an order.
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.PlacementGroups.*;
 import static distsys.figures.RealRaftFigures.*;
 import distsys.algo.placement.*;
 import distsys.algo.raft.*;
@@ -17,37 +18,374 @@ import distsys.wild.*;
 lesson("47-raft-in-the-wild", "0.1")
 
 // %% jupyter={"source_hidden": true}
-// Drawing: Bob asks a leader that has been replaced
-bobReadsTheOldAddress()
+// Drawing: the shop's programs depend on a small store
+everyoneAsksTheStore()
 
 // %% [markdown]
-// A server's bar is amber while its copy says `old`, and green once it says `new`. A partition has cut off the leader, n0, so the others
-// elect n2, which commits Ann's write. But n0 has heard none of this, and Bob can still reach it. His web server will now save orders in
-// a database that the shop has abandoned.
-//
-// This is a *stale read*, as in lesson 14: it misses a write that was acknowledged before the read began. No rule of Raft was broken,
-// because those rules protect the log, and the read never entered it. We will repair Bob's read one failure at a time.
+// If the store is down, the web servers cannot start. If it gives two answers, they save their orders in different databases. You are in
+// charge of it, and must decide how many servers to run, where to put them, and which of them may answer. All three decisions turn on the
+// majority, which we will call a *quorum*, as in lesson 14.
 //
 // | | |
 // |---|---|
 // | **Time** | @reading · exercise 30–60 min · optional: the readings 80 min |
 // | **Needs** | [45](45-raft-log.ipynb): committed entries |
-// | **Goals** | explain why Consul and etcd use consensus; make a read safe without logging it; choose a read mode; decide where to put five servers |
+// | **Goals** | explain why Consul and etcd use consensus; work out how long a write takes; decide where to put five servers; choose a read mode |
 // | **Assumptions** | *network:* may lose and delay messages, and links may break · *nodes:* may crash · *timing:* no bound on delays, except for leader leases |
 
 // %% [markdown]
-// ## 1 · Which copy may answer?
+// ## 1 · What a quorum buys
 //
 // Few programmers implement Raft. Most use it through **etcd** or **Consul**, two key-value stores for the small facts on which a whole
 // data centre must agree. Kubernetes records in etcd which machine should run each program. Applications ask Consul where a service runs,
 // or who holds a lock. Everything else depends on such a store, so it must survive a crash. And it must not give two answers, or a lock
-// would have two owners. That is why both use consensus.
+// would have two owners.
 //
-// They could put each read in the log, like a write. That would be safe, but an address changes once a month and is looked up all day.
-// Every lookup would be written to every server's disk, so both stores keep reads out of the log.
+// A single server cannot survive a crash. A pair in which each takes over when the other falls silent gives two answers as soon as the
+// cable between them breaks. Consensus meets both demands: any quorum can carry on, and since any two quorums overlap, the next one knows
+// what the last one decided. No human has to choose the right copy, so a leader's crash costs only an election.
 //
-// The cheapest alternative is to let any server answer. Our `Server` is the library's `Raft` with two more methods: `read` is called when a
-// client asks for `db`, and `answer` sends it this server's value. This time Bob asks n1, which is healthy and follows the right leader.
+// How many servers does the shop need? Three tolerate one failure, and so do four, whose quorum is three. But servers also go down on
+// purpose, for upgrades. With **five, one can be down for its upgrade when another crashes**. More servers would add no room, since each
+// holds all the data, and would give the leader more copies to send. So we take five.
+//
+// ## 2 · What a write costs
+//
+// The price is that every write waits for a quorum. How long is that? Suppose that the five servers are in five cities, A to E. These are
+// the round-trip times in ms (if you change one, change it in both directions):
+
+// %%
+int[][] trips = {{  0,  30,  75, 100, 150},         // from A
+                 { 30,   0,  60,  90, 140},         // from B
+                 { 75,  60,   0,  70, 160},         // from C
+                 {100,  90,  70,   0, 110},         // from D
+                 {150, 140, 160, 110,   0}};        // from E
+
+// %%
+var slowest = "The leader is in A. How long does a write from a client in A take?";
+predict(slowest, "", "30", "75", "89, the mean", "150")
+
+// %%
+// waitFor times a request, here from a client in A to the server in A.
+var update = new Raft.Put("db", "new");
+reveal(slowest, "%.0f".formatted(waitFor(trips, update, Server::new, 'A', 'A')))
+
+// %% [markdown]
+// The leader in A counts itself and needs two more servers. B's reply arrives after 30 ms and C's after 75 ms, so it does not wait for D
+// and E.
+//
+// <!-- end of reveal -->
+//
+// **A leader waits for its fastest quorum**, not for the slowest server. So a distant server does no harm until a nearer one fails: without
+// C, the leader must wait 100 ms for D. (Our model leaves out the time that disks take, and any delay within a city.)
+
+// %% [markdown]
+// ### Your turn: place the servers
+//
+// You will write a planner for the shop, in two stages. Cities are numbered from 0 to `sites.count() - 1`. `sites.roundTrip(a, b)` is the
+// round-trip time between two of them in ms, and 0 from a city to itself. The check uses five to seven cities, and three to five servers.
+//
+// **Stage 1: the fastest quorum.** Write `commit`. The servers are in the city `leader` and in the cities `followers`. How long after the
+// leader has received a write does it know that the write is committed?
+
+// %%
+class MyPlacement implements Placement {
+    public int commit(Sites sites, int leader, List<Integer> followers) {
+        // BEGIN SOLUTION
+        List<Integer> trips = followers.stream().map(f -> sites.roundTrip(leader, f)).sorted().toList();
+        int majority = (followers.size() + 1) / 2 + 1;
+        return trips.get(majority - 2);                    // the leader is one of the majority, and the list begins at 0
+        // END SOLUTION
+    }
+
+    public Plan place(Sites sites, int servers) {
+        // BEGIN SOLUTION
+        Plan best = null;
+        long least = Long.MAX_VALUE;
+        for (int place = 0; place < sites.count(); place++) {
+            int leader = place;
+            List<Integer> nearest = IntStream.range(0, sites.count()).filter(p -> p != leader).boxed()
+                    .sorted(Comparator.comparing(p -> sites.roundTrip(leader, p))).limit(servers - 1).toList();
+            int commit = commit(sites, leader, nearest);
+            long wait = IntStream.range(0, sites.count())
+                    .mapToLong(c -> (long) sites.writes(c) * (sites.roundTrip(c, leader) + commit)).sum();
+            if (wait < least) {
+                least = wait;
+                best = new Plan(leader, nearest);
+            }
+        }
+        return best;
+        // END SOLUTION
+    }
+}
+
+// %%
+grade("47-placement", MyPlacement.class)
+
+// %% [markdown]
+// ## 3 · Where should the servers go?
+//
+// Five servers in one rack would make a very fast quorum, and would all fail with the rack's power supply. A **failure domain** is whatever
+// a single fault can take out: a rack, a data centre, a city. The shop wants to survive the loss of a whole city, but would rather not rent
+// space in five.
+
+// %%
+var fewest = "Five servers must keep working if any one city is lost. "
+        + "How many cities do they need?";
+predict(fewest, "", "2", "3", "4", "5")
+
+// %% [markdown]
+// Here you play both the fault and the leader. Writes go on as long as you can keep the two groups apart. Try this for each placement:
+//
+// 1. Lose nothing, and find the fastest quorum.
+// 2. Take out each city in turn, and find a quorum among the servers that are left.
+
+// %%
+loseAndCommit(trips, "A A B B C", "A A A B B")   // two placements; try your own
+
+// %% [markdown]
+// To survive the loss of any one domain, the others must hold a quorum. So no domain may hold a quorum by itself, and **every write has to
+// wait for another domain**. The placement that commits in no time is fast for the very reason that it is fragile.
+
+// %%
+// The most even placements in two, three, four and five cities
+var cities = Stream.of("A A A B B", "A A B B C", "A A B C D", "A B C D E")
+        .takeWhile(placement -> !survivesAnyCity(trips, placement)).count() + 2;
+reveal(fewest, "" + cities)
+
+// %% [markdown]
+// Two cities are never enough, because one of them has at least three of the five servers. With 2 + 2 + 1, any city's loss leaves a quorum.
+//
+// <!-- end of reveal -->
+//
+// So some waiting is unavoidable, but we can still choose where the leader is. A client pays its own round trip to the leader, on top of
+// the leader's wait for a quorum. Go back to one server in each of the five cities, and suppose that half of the shop's writes come from A,
+// and half from E:
+//
+// | leader in | its quorum takes | a write from A | a write from E | mean |
+// |---|---|---|---|---|
+// | A | 75 ms | 0 + 75 | 150 + 75 | 150 ms |
+// | B | 60 ms | 30 + 60 | 140 + 60 | **145 ms** |
+// | E | 140 ms | 150 + 140 | 0 + 140 | 215 ms |
+//
+// The best place is B, where no writes come from at all.
+
+// %% [markdown]
+// ### Stage 2: the best plan
+//
+// Write `place`. Choose a different city for each of the `servers`, and return `new Plan(leader, followers)`. A write waits for its round
+// trip to the leader, plus the time for `commit`. Make that wait as short as possible, averaged over all writes. `sites.writes(a)` is the
+// number of writes per second from city `a`, which may be in the millions, so calculate with `long`. There may be several best plans.
+
+// %%
+grade("47-placement", MyPlacement.class)
+
+// %% [markdown]
+// ## 4 · What a read costs
+//
+// An address changes once a month, but is looked up all day. Must a read pay for a quorum too? Let's try without, on just three servers.
+// Ann moves the database, and once her write is acknowledged, Bob asks for the address. The server that he asks answers from its own copy.
+
+// %% jupyter={"source_hidden": true}
+// Drawing: Bob asks a leader that has been replaced
+bobReadsTheOldAddress()
+
+// %% [markdown]
+// A server's bar is amber while its copy says `old`, and green once it says `new`. A partition has cut off the leader, n0, so the others
+// elect n2, which commits Ann's write. But n0 has heard none of this, and sends Bob to a database that the shop has abandoned.
+//
+// This is a *stale read*, as in lesson 14: it misses a write that was acknowledged before the read began. No rule of Raft was broken,
+// because those rules protect the log, and the read never entered it. A follower would be no safer to ask, since even a healthy one lags.
+//
+// We could put each read in the log, but then every lookup would be written to every disk. It is enough to ask a quorum, without storing
+// anything. This way of reading is known as **ReadIndex**:
+//
+// 1. *After* the read has arrived, the leader starts a numbered **round**, in which it asks the others to confirm its term.
+// 2. It waits until a quorum, counting itself, has confirmed that round. A successor would have been elected by a quorum too, and the
+//    server in both would refuse. So n0 never answers, and Bob must try another server.
+// 3. A new leader may not know which of its entries are committed, so it also waits until it has committed one of its own term
+//    ([lesson 45](45-raft-log.ipynb)). Then it answers from its own copy.
+//
+// The result is a **linearizable read**: it seems to take effect at one moment between its request and its reply, so it is never stale.
+// You can [build it one failure at a time](#Building-a-safe-read) below. Here is its price in our five cities, with the leader in A:
+
+// %%
+double[] costs = readTimes(trips, 'E');          // Bob is in E
+chart("How long Bob waits for the address").x("who answers").y("time (ms)")
+    .bars("read", new String[] {"local server", "leader", "confirmed leader"}, costs)
+
+// %% [markdown]
+// The local server answers immediately. The leader is a 150 ms round trip away, and its quorum adds 75 ms, just as for a write. No choice
+// suits every read, so real stores let the client choose:
+//
+// | who answers | Consul's mode | in etcd | can it be stale? | without a quorum |
+// |---|---|---|---|---|
+// | the local server | `stale` | on request | yes, without limit | answers |
+// | the leader, which steps down if it hears from no quorum for a while | `default` | not offered | briefly, when the leader is replaced | soon stops answering |
+// | a confirmed leader | `consistent` | the default | no | does not answer |
+//
+// Choose by what a stale answer would cost. Bob's orders need `consistent`, and so does *who holds the lock?* An outdated address for one
+// of many web servers usually means one failed connection, which is better than no address at all. That is why Consul's DNS interface,
+// which looks up services by name, uses `stale` reads by default.
+//
+// A fourth way, the [leader lease](#Reads-that-bet-on-timing), saves the round by relying on clocks.
+
+// %% [markdown]
+// ### Your turn (optional): share rounds safely
+//
+// A round for every read is a lot of messages, so a busy leader lets reads share one. But a read must not join a round that is already
+// running, whose confirmations may be [older than the read](#Can-reads-share-a-round?). This exercise takes about ten minutes.
+//
+// `MyReads` is just the reading part of a leader of three servers, which has already committed an entry of its own term. Its copy always
+// says `old`, which becomes stale if another leader takes over and commits Ann's write.
+// Write `read` and `confirmed` so that:
+//
+// - no read is stale, however late a confirmation arrives;
+// - at most one round is running at a time;
+// - while the others keep confirming, every read gets one answer, within two rounds. No message is lost.
+
+// %%
+class MyReads extends Node<Raft.Msg> {
+    final List<NodeId> thisRound = new ArrayList<>(), nextRound = new ArrayList<>();
+    boolean running;                             // is a round waiting for its quorum?
+    int round;
+
+    void read(NodeId client) {                   // a read has arrived
+        // BEGIN SOLUTION
+        if (running) {
+            // This round's confirmations may have been sent before the read began.
+            nextRound.add(client);
+        } else {
+            thisRound.add(client);
+            startRound();
+        }
+        // END SOLUTION
+    }
+    void confirmed() {                           // a quorum has confirmed the round
+        // BEGIN SOLUTION
+        for (NodeId client : thisRound) answer(client);
+        thisRound.clear();
+        // One new round serves all the reads that arrived in the meantime.
+        thisRound.addAll(nextRound);
+        nextRound.clear();
+        if (!thisRound.isEmpty()) startRound();
+        // END SOLUTION
+    }
+
+    // The rest is complete.
+    void startRound() {
+        running = true;
+        broadcast(new Raft.ConfirmLeader(1, ++round));
+    }
+    void answer(NodeId client) { send(client, new Raft.Value("old")); }
+
+    @Override protected void receive(NodeId from, Raft.Msg msg) {
+        if (msg instanceof Raft.Get) read(from);
+        if (running && msg.equals(new Raft.LeaderConfirmed(1, round))) {
+            running = false;                     // with our own, that is two of three
+            confirmed();
+        }
+    }
+}
+
+// %% tags=["optional"]
+grade("47-reads", MyReads.class)
+
+// %% [markdown]
+// ## What to remember
+//
+// 1. **A quorum buys one answer, despite failures.** Five servers carry on without any two, and no human has to step in.
+// 2. **It costs a round trip to the fastest quorum,** and there is no answer without one.
+// 3. **To survive the loss of a site, every quorum must span sites.** That takes at least three sites, and every write pays for distance.
+// 4. **A safe read pays the same price.** The leader asks a quorum after the read arrives. Cheaper reads bet on timing, or may be stale.
+//
+// Test yourself:
+//
+// 1. Any server may answer reads from its own copy. A client reads a new value, and then an older one. How is that possible?
+// 2. A quorum's replies to a heartbeat reached the leader 1 ms before a read. May it answer without asking a quorum again?
+// 3. A leader's round trips to its four followers take 10, 20, 200 and 200 ms. How long does it wait for a quorum while the nearest
+//    follower is down?
+// 4. Six Raft servers are split evenly between two data centres. Do they survive the loss of one?
+//
+// <details><summary>Answers</summary>
+//
+// 1. The second read went to another server, which was further behind.
+// 2. Not without an assumption about timing. The replies may have been in flight during a whole election.
+// 3. 200 ms instead of 20, because the leader needs two replies.
+// 4. No. A quorum of six is four, and only three are left.
+// </details>
+//
+// Below, you can also see [a session with etcd](#A-session-with-etcd) and [how Consul is built](#How-Consul-is-built).
+
+// %% [markdown]
+// ## The readings
+//
+// These are optional. Google's advice on running such stores is L. Nolan,
+// [*Managing Critical State: Distributed Consensus for Reliability*](https://sre.google/sre-book/managing-critical-state/), chapter 23 of
+// *Site Reliability Engineering*, O'Reilly 2016. After it, spend ten minutes each on
+// [how Consul uses Raft](https://developer.hashicorp.com/consul/docs/concept/consensus) and
+// [what etcd guarantees](https://etcd.io/docs/v3.5/learning/api_guarantees/). Look for three things in the chapter:
+//
+// 1. In its three case studies: what was used in place of consensus, and how did it fail?
+// 2. Which ways does it offer to get an up-to-date read, and which of them have you met here?
+// 3. What decides how many replicas to run, and where?
+
+// %% [markdown] tags=["written:47-use-cases"]
+// **Why do Consul's and etcd's use cases require distributed consensus?** Four to six sentences. Name one use case for each, and say
+// what goes wrong if there are two answers.
+//
+// <details><summary>Our answer, and four points yours should cover. Write yours first.</summary>
+//
+// Applications ask Consul who holds a lock and where a service runs; they ask etcd what the state of a Kubernetes cluster should be. All
+// clients must get the same answer; otherwise two of them own one lock, or something that must run once runs twice. A single machine would
+// give one answer, but it can fail. Several machines that monitor each other with heartbeats can give two answers as soon as a cable
+// breaks, because they cannot tell a dead partner from one that is cut off. So a majority must agree on every change, and a server that
+// cannot reach a majority must not decide anything. That is consensus.
+//
+// **Score yourself**, one point for each of these:
+//
+// 1. A use case for each system, such as locks, the location of services or the state of a cluster.
+// 2. All clients must get the same answer; you also say what goes wrong if they do not.
+// 3. One machine is not enough, because it can fail.
+// 4. Heartbeats cannot tell a dead server from one that is cut off; a majority can decide.
+// </details>
+
+// %% [markdown] tags=["written:47-reliability"]
+// **Explain why consensus leads to improved reliability.** Four to six sentences, with a number that you measured above.
+//
+// <details><summary>Our answer, and four points yours should cover. Write yours first.</summary>
+//
+// With consensus, the service needs only a majority of its servers to be up and connected: any two of five may fail. No human
+// has to decide which copy is the right one, so an outage ends after an election, usually within seconds, rather than when someone wakes
+// up. And acknowledged writes survive, because every later majority includes a server that has them. The price is that a minority gives
+// no answer, and that each write waits for a round trip to a majority: 75 ms for our leader in A.
+//
+// **Score yourself**, one point for each of these:
+//
+// 1. The service needs only a majority of its servers to be up and connected.
+// 2. The change of leader needs no human, and is safe even if the old leader is alive.
+// 3. Acknowledged writes are not lost.
+// 4. Consensus has costs (name one): there are no answers without a majority, and each write has to wait for a majority to confirm it.
+// </details>
+
+// %% [markdown]
+// ## The next problem
+//
+// Raft has given us a practical store, which carries on as long as a leader can reach a quorum in time. But many of Google's stores run an
+// older protocol, Paxos. **How does Raft compare with Paxos, and how do both differ from two-phase commit?**
+// [The unit's wrap-up](49u-wrap-up.ipynb) runs all three through the same crash.
+//
+// For a shift on call, try [incident 84](../7-incident-room/84-cannot-connect.ipynb), in which clients cannot connect to their database.
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### Building a safe read
+//
+// Let's repair Bob's read from section 4, one failure at a time. The cheapest way to read is to let any server answer. Our `Server` is the
+// library's `Raft` with two more methods: `read` is called when a client asks for `db`, and `answer` sends it this server's value. This
+// time Bob asks n1, which is healthy and follows the right leader.
 
 // %%
 class AnyServer extends Server {
@@ -81,7 +419,7 @@ knob("Bob asks server", 0, 2, asked ->
 // leader *per term*, and n0 is still the leader of term 1. Its role says that it once won an election, not that
 // there has been no election since.
 //
-// ## 2 · Ask a quorum first
+// ### Ask a quorum first
 //
 // A write at n0 would do no harm, because n0 could not get a quorum (a majority) to store it. We can give reads the same protection
 // without storing anything. For each read, the leader starts a numbered **round**: it sends `ConfirmLeader` to the other servers. A server
@@ -122,7 +460,7 @@ knob("Bob asks server", 0, 2, asked ->
 // n0's requests are lost, so it never answers. That is the best it can do, since it cannot learn the address. Bob must time out and
 // try another server. Move the slider to n2, which gets n1's confirmation and answers `new`, one round trip later than before.
 //
-// ## 3 · The right leader, the wrong value
+// ### The right leader, the wrong value
 //
 // Is a confirmed leader always up to date? Let's replay the move with different faults. n0 commits Ann's write on itself and n2, while n1
 // misses it. n0 tells Ann "done", and crashes before its next heartbeat. Bob's read reaches n2 just after n2 has won the election.
@@ -159,7 +497,7 @@ ruleSwitch(2, () -> takeover())
 // leader and its bar is still amber. With rule 2, Bob's read waits 15 ms more, until the bar turns green, and gets the
 // new address.
 //
-// ## 4 · Can reads share a round?
+// ### Can reads share a round?
 //
 // A round for every read is a lot of messages. Here is a tempting shortcut: if a round is already running when a read arrives, let that
 // round count for the new read too. You are the network. Can you fool Bob again?
@@ -262,7 +600,7 @@ twoReads(SharingLeader::new).play().original(twoReads(OldLeader::new)).named("sh
 //
 // ### The whole protocol
 //
-// This way of reading is known as **ReadIndex**.
+// Here is ReadIndex in full.
 //
 // 1. A server that is not the leader refers the client to the leader.
 // 2. *After* the read has arrived, the leader starts a round, in which it asks the others to confirm its term.
@@ -279,311 +617,33 @@ twoReads(SharingLeader::new).play().original(twoReads(OldLeader::new)).named("sh
 // - **In a later term.** Then a quorum had left term 5 before the round began. Step 3 needs a quorum that is still in term 5. Any two
 //   quorums share a server, so the read is never answered.
 //
-// The argument uses no clock. The result is a **linearizable read**: it seems to take effect at one moment between its request and its
-// reply. A write that overlaps the read may or may not be seen.
+// The argument uses no clock. A write that overlaps the read may or may not be seen.
 
 // %% [markdown]
-// ### Your turn (optional): share rounds safely
+// ### Reads that bet on timing
 //
-// In about ten minutes, you can repair the shortcut. `MyReads` is just the reading part of a leader of three servers, which has already
-// committed its no-op. Its copy always says `old`, which becomes stale if another leader takes over and commits Ann's write.
-// Write `read` and `confirmed` so that:
-//
-// - no read is stale, however late a confirmation arrives;
-// - at most one round is running at a time;
-// - while the others keep confirming, every read gets one answer, within two rounds. No message is lost.
-
-// %%
-class MyReads extends Node<Raft.Msg> {
-    final List<NodeId> thisRound = new ArrayList<>(), nextRound = new ArrayList<>();
-    boolean running;                             // is a round waiting for its quorum?
-    int round;
-
-    void read(NodeId client) {                   // a read has arrived
-        // BEGIN SOLUTION
-        if (running) {
-            // This round's confirmations may have been sent before the read began.
-            nextRound.add(client);
-        } else {
-            thisRound.add(client);
-            startRound();
-        }
-        // END SOLUTION
-    }
-    void confirmed() {                           // a quorum has confirmed the round
-        // BEGIN SOLUTION
-        for (NodeId client : thisRound) answer(client);
-        thisRound.clear();
-        // One new round serves all the reads that arrived in the meantime.
-        thisRound.addAll(nextRound);
-        nextRound.clear();
-        if (!thisRound.isEmpty()) startRound();
-        // END SOLUTION
-    }
-
-    // The rest is complete.
-    void startRound() {
-        running = true;
-        broadcast(new Raft.ConfirmLeader(1, ++round));
-    }
-    void answer(NodeId client) { send(client, new Raft.Value("old")); }
-
-    @Override protected void receive(NodeId from, Raft.Msg msg) {
-        if (msg instanceof Raft.Get) read(from);
-        if (running && msg.equals(new Raft.LeaderConfirmed(1, round))) {
-            running = false;                     // with our own, that is two of three
-            confirmed();
-        }
-    }
-}
-
-// %% tags=["optional"]
-grade("47-reads", MyReads.class)
-
-// %% [markdown]
-// ## 5 · What a quorum costs
-//
-// Safe reads now wait for a quorum, as writes do. How long is that? The shop has grown, and has five servers in the cities A to E. These
-// are the round-trip times in ms (if you change one, change it in both directions):
-
-// %%
-int[][] trips = {{  0,  30,  75, 100, 150},         // from A
-                 { 30,   0,  60,  90, 140},         // from B
-                 { 75,  60,   0,  70, 160},         // from C
-                 {100,  90,  70,   0, 110},         // from D
-                 {150, 140, 160, 110,   0}};        // from E
-
-// %%
-var slowest = "The leader is in A. How long does a write from a client in A take?";
-predict(slowest, "", "30", "75", "89, the mean", "150")
-
-// %%
-// waitFor times a request, here from a client in A to the server in A.
-var update = new Raft.Put("db", "new");
-reveal(slowest, "%.0f".formatted(waitFor(trips, update, Consistent::new, 'A', 'A')))
-
-// %% [markdown]
-// The leader in A counts itself and needs two more servers. B's reply arrives after 30 ms and C's after 75 ms, so it does not wait for D
-// and E.
-//
-// <!-- end of reveal -->
-//
-// **A leader waits for its fastest quorum**, not for the slowest server. If C fails, it must wait 100 ms for D instead. A client in another
-// city also pays its own round trip to the leader. Suppose that Bob is in E:
-
-// %%
-var lookup = new Raft.Get("db");
-double[] costs = {waitFor(trips, lookup, AnyServer::new, 'E', 'E'),
-                  waitFor(trips, lookup, LeaderOnly::new, 'E', 'A'),
-                  waitFor(trips, lookup, Consistent::new, 'E', 'A')};
-chart("How long Bob waits for the address").x("who answers").y("time (ms)")
-    .bars("read", new String[] {"local server", "leader", "confirmed leader"}, costs)
-
-// %% [markdown]
-// The local server answers immediately, even if all the others are down. The leader is a 150 ms round trip away, and its quorum adds
-// 75 ms. No choice suits every read, so real stores let the client choose:
-//
-// | our class | Consul's mode | etcd's name | can it be stale? | without a quorum |
-// |---|---|---|---|---|
-// | `AnyServer` | `stale` | serializable (lesson 50b will use the word differently) | yes, without limit | answers |
-// | `LeaderOnly`, stepping down when cut off | `default` | not offered | briefly, when the leader is replaced | soon stops answering |
-// | none: a lease read | not offered | not offered | no, if clock drift is bounded | stops when the lease ends |
-// | `Consistent` | `consistent` | linearizable, the default | no | does not answer |
-//
-// In the second row, a leader steps down if it has not heard from a quorum for a while. This is called **check quorum**. Consul's leader
-// waits half the shortest election timeout, [by default 2.5 s against 5
+// In Consul's default mode, a leader steps down if it has not heard from a quorum for a while. This is called **check quorum**. Consul's
+// leader waits half the shortest election timeout, [by default 2.5 s against 5
 // s](https://github.com/hashicorp/consul/blob/005adac4624d934ee46b99aeb7250ad1f1611009/website/content/docs/install/performance.mdx). With
 // that ratio, our n0 would have stepped down before n2 was elected. But this only limits the harm. If n0 freezes, it may wake up and answer
 // Bob before it notices that its time is up.
 //
-// Consul calls that mechanism a "leader lease", but the term usually means something stronger, which is the third row. With a true **leader
-// lease** (see the optional part of [lesson 45](45-raft-log.ipynb)), the followers promise not to elect another server for a certain time,
-// and the leader checks on every read that this time has not run out. Such reads are linearizable, as long as the clocks run at nearly the
-// same speed. Neither mechanism replaces rule 2.
-//
-// Choose by what a stale answer would cost. Bob's orders need `consistent`, and so does *who holds the lock?* An outdated address for one
-// of many web servers usually means one failed connection, which is better than no address at all. That is why Consul's DNS interface,
-// which looks up services by name, uses `stale` reads by default.
+// Consul calls that mechanism a "leader lease", but the term usually means something stronger. With a true **leader lease** (see the
+// optional part of [lesson 45](45-raft-log.ipynb)), the followers promise not to elect another server for a certain time, and the leader
+// checks on every read that this time has not run out. Such reads are linearizable, as long as the clocks run at nearly the same speed.
+// Neither mechanism replaces rule 2.
 //
 // Even a linearizable answer can be out of date a moment later. A web server that is already running must still be told about the move,
 // and the old database should refuse its orders.
 //
-// **Our model leaves out** the time that disks take, which makes real writes slower than confirmed reads. Real servers also apply entries
-// in the background, so step 5 may have to wait. And a real follower contacts the leader for you, instead of refusing. You can
-// [watch real etcd](#The-same-experiment-with-etcd) go through our opening story below.
-
-// %% [markdown]
-// ### Your turn: place the servers
-//
-// You will write a planner for the shop, in two stages. Cities are numbered from 0 to `sites.count() - 1`. `sites.roundTrip(a, b)` is the
-// round-trip time between two of them in ms, and 0 from a city to itself. The check uses five to seven cities, and three to five servers.
-//
-// **Stage 1: the fastest quorum.** Write `commit`. The servers are in the city `leader` and in the cities `followers`. How long after the
-// leader has received a write does it know that the write is committed?
-
-// %%
-class MyPlacement implements Placement {
-    public int commit(Sites sites, int leader, List<Integer> followers) {
-        // BEGIN SOLUTION
-        List<Integer> trips = followers.stream().map(f -> sites.roundTrip(leader, f)).sorted().toList();
-        int majority = (followers.size() + 1) / 2 + 1;
-        return trips.get(majority - 2);                    // the leader is one of the majority, and the list begins at 0
-        // END SOLUTION
-    }
-
-    public Plan place(Sites sites, int servers) {
-        // BEGIN SOLUTION
-        Plan best = null;
-        long least = Long.MAX_VALUE;
-        for (int place = 0; place < sites.count(); place++) {
-            int leader = place;
-            List<Integer> nearest = IntStream.range(0, sites.count()).filter(p -> p != leader).boxed()
-                    .sorted(Comparator.comparing(p -> sites.roundTrip(leader, p))).limit(servers - 1).toList();
-            int commit = commit(sites, leader, nearest);
-            long wait = IntStream.range(0, sites.count())
-                    .mapToLong(c -> (long) sites.writes(c) * (sites.roundTrip(c, leader) + commit)).sum();
-            if (wait < least) {
-                least = wait;
-                best = new Plan(leader, nearest);
-            }
-        }
-        return best;
-        // END SOLUTION
-    }
-}
-
-// %%
-grade("47-placement", MyPlacement.class)
-
-// %% [markdown]
-// ## 6 · How many servers, and where?
-//
-// Without a quorum, Ann cannot write and Bob cannot read safely. Three servers tolerate one failure, and so do four, whose quorum is three.
-// But servers also go down on purpose, for upgrades. With **five, one can be down for its upgrade when another crashes**. More servers add
-// no room, since each holds all the data, and give the leader more copies to send.
-//
-// Five servers in one rack would make a very fast quorum, and all fail with the rack's power supply. A **failure domain** is whatever a
-// single fault can take out: a rack, a data centre, a city. To survive the loss of any one domain, the others must hold a quorum. Two
-// sites are never enough, because one of them has at least half of the servers.
-//
-// | split | site 1 | site 2 | site 3 | if site 1 is lost |
-// |---|---|---|---|---|
-// | 3 + 2 | ● ● ● | ● ● | | 2 of 5 are left: **no quorum** |
-// | 3 + 1 + 1 | ● ● ● | ● | ● | 2 of 5 are left: **no quorum** |
-// | 2 + 2 + 1 | ● ● | ● ● | ● | 3 of 5 are left, and no other site's loss is worse |
-//
-// So every quorum must span sites, and some waiting is unavoidable. We can still choose where the leader is. Suppose that half of the
-// shop's writes come from A, and half from E:
-//
-// | leader in | its quorum takes | a write from A | a write from E | mean |
-// |---|---|---|---|---|
-// | A | 75 ms | 0 + 75 | 150 + 75 | 150 ms |
-// | B | 60 ms | 30 + 60 | 140 + 60 | **145 ms** |
-// | E | 140 ms | 150 + 140 | 0 + 140 | 215 ms |
-//
-// The best place is B, where no writes come from at all.
-
-// %% [markdown]
-// ### Stage 2: the best plan
-//
-// Write `place`. Choose a different city for each of the `servers`, and return `new Plan(leader, followers)`. A write waits for its round
-// trip to the leader, plus the time for `commit`. Make that wait as short as possible, averaged over all writes. `sites.writes(a)` is the
-// number of writes per second from city `a`, which may be in the millions, so calculate with `long`. There may be several best plans.
-
-// %%
-grade("47-placement", MyPlacement.class)
-
-// %% [markdown]
-// ## What to remember
-//
-// 1. **Consensus protects only what goes through the log.** A follower may lag, an old leader may have been replaced, and a new leader may
-//    not know what is committed.
-// 2. **A safe read needs fresh evidence.** The leader asks a quorum after the read arrives, and must have committed in its own term.
-// 3. **The price is a round trip to the fastest quorum,** and no answer without one. Cheaper reads bet on timing, or accept stale data.
-//
-// Test yourself:
-//
-// 1. Any server may answer reads from its own copy. A client reads a new value, and then an older one. How is that possible?
-// 2. A quorum's replies to a heartbeat reached the leader 1 ms before a read. May it answer without asking a quorum again?
-// 3. A leader's round trips to its four followers take 10, 20, 200 and 200 ms. How long does it wait for a quorum while the nearest
-//    follower is down?
-//
-// <details><summary>Answers</summary>
-//
-// 1. The second read went to another server, which was further behind.
-// 2. Not without an assumption about timing. The replies may have been in flight during a whole election.
-// 3. 200 ms instead of 20, because the leader needs two replies.
-// </details>
-//
-// Below, you can also see [a session with etcd](#A-session-with-etcd) and [how Consul is built](#How-Consul-is-built).
-
-// %% [markdown]
-// ## The readings
-//
-// These are optional. Google's advice on running such stores is L. Nolan,
-// [*Managing Critical State: Distributed Consensus for Reliability*](https://sre.google/sre-book/managing-critical-state/), chapter 23 of
-// *Site Reliability Engineering*, O'Reilly 2016. After it, spend ten minutes each on
-// [how Consul uses Raft](https://developer.hashicorp.com/consul/docs/concept/consensus) and
-// [what etcd guarantees](https://etcd.io/docs/v3.5/learning/api_guarantees/). Look for three things in the chapter:
-//
-// 1. In its three case studies: what was used in place of consensus, and how did it fail?
-// 2. Which ways does it offer to get an up-to-date read, and which of them have you built?
-// 3. What decides how many replicas to run, and where?
-
-// %% [markdown] tags=["written:47-use-cases"]
-// **Why do Consul's and etcd's use cases require distributed consensus?** Four to six sentences. Name one use case for each, and say
-// what goes wrong if there are two answers.
-//
-// <details><summary>Our answer, and four points yours should cover. Write yours first.</summary>
-//
-// Applications ask Consul who holds a lock and where a service runs; they ask etcd what the state of a Kubernetes cluster should be. All
-// clients must get the same answer; otherwise two of them own one lock, or something that must run once runs twice. A single machine would
-// give one answer, but it can fail. Several machines that monitor each other with heartbeats can give two answers as soon as a cable
-// breaks, because they cannot tell a dead partner from one that is cut off. So a majority must agree on every change, and a server that
-// cannot reach a majority must not decide anything. That is consensus.
-//
-// **Score yourself**, one point for each of these:
-//
-// 1. A use case for each system, such as locks, the location of services or the state of a cluster.
-// 2. All clients must get the same answer; you also say what goes wrong if they do not.
-// 3. One machine is not enough, because it can fail.
-// 4. Heartbeats cannot tell a dead server from one that is cut off; a majority can decide.
-// </details>
-
-// %% [markdown] tags=["written:47-reliability"]
-// **Explain why consensus leads to improved reliability.** Four to six sentences, with a number that you measured above.
-//
-// <details><summary>Our answer, and four points yours should cover. Write yours first.</summary>
-//
-// With consensus, the service needs only a majority of its servers to be up and connected: any two of five may fail. No human
-// has to decide which copy is the right one, so an outage ends after an election, usually within seconds, rather than when someone wakes
-// up. And acknowledged writes survive, because every later majority includes a server that has them. The price is that a minority gives
-// no answer, and that each write waits for a round trip to a majority: 75 ms for our leader in A.
-//
-// **Score yourself**, one point for each of these:
-//
-// 1. The service needs only a majority of its servers to be up and connected.
-// 2. The change of leader needs no human, and is safe even if the old leader is alive.
-// 3. Acknowledged writes are not lost.
-// 4. Consensus has costs (name one): there are no answers without a majority, and each write has to wait for a majority to confirm it.
-// </details>
-
-// %% [markdown]
-// ## The next problem
-//
-// Raft has given us a practical store, which carries on as long as a leader can reach a quorum in time. But many of Google's stores run an
-// older protocol, Paxos. **How does Raft compare with Paxos, and how do both differ from two-phase commit?**
-// [The unit's wrap-up](49u-wrap-up.ipynb) runs all three through the same crash.
-//
-// For a shift on call, try [incident 84](../7-incident-room/84-cannot-connect.ipynb), in which clients cannot connect to their database.
-
-// %% [markdown]
-// ## Going further
+// Our model leaves out the time that disks take, which makes real writes slower than confirmed reads. Real servers also apply entries
+// in the background, so step 5 may have to wait. And a real follower contacts the leader for you, instead of refusing.
 
 // %% [markdown]
 // ### The same experiment with etcd
 //
 // If etcd is installed, this cell starts three members on your machine and isolates the leader. Otherwise, read the recorded sample.
+// etcd calls a read from the local copy *serializable*, a word that lesson 50b will use differently.
 
 // %% tags=["live"] sample="47-reads"
 var store = Etcd.of(3);
@@ -881,7 +941,8 @@ MicroRaft.tried(() -> {
 // - K. Kingsbury tests databases like this for a living: [Jepsen's report on etcd 3.4.3](https://jepsen.io/analyses/etcd-3.4.3), 2020.
 
 // %% tags=["check"]
-{   // The core.
+{   // The core, and the safe read.
+    var lookup = new Raft.Get("db");
     assert ending(move(Server::new, 0, 380)).contains("old") && ending(move(AnyServer::new, 1, 335)).contains("old") : "stale";
     assert ending(move(AnyServer::new, 1, 349)).contains("old") && ending(move(AnyServer::new, 1, 351)).contains("new") : "n1 at 360 ms";
     assert move(AnyServer::new, 1, 335).history().operations().get(1).returnedAt() == 320e6 : "done at 320 ms";
@@ -893,10 +954,32 @@ MicroRaft.tried(() -> {
     assert waitFor(trips, update, Consistent::new, 'A', 'A') == 75
             && waitFor(trips, update, Consistent::new, 'A', 'A', 'C') == 100 : "writes";
     assert Arrays.equals(costs, new double[] {0, 150, 225}) : Arrays.toString(costs);
+    assert waitFor(trips, lookup, LeaderOnly::new, 'E', 'A') == costs[1] && waitFor(trips, lookup, Consistent::new, 'E', 'A') == costs[2];
     assert waitFor(trips, lookup, AnyServer::new, 'E', 'E', 'A', 'B', 'C', 'D') == 0 : "alone";
     assert Double.isNaN(waitFor(trips, lookup, Consistent::new, 'E', 'A', 'B', 'C', 'D')) : "no quorum";
     var means = Stream.of(trips).map(row -> IntStream.of(row).sorted().toArray()[2] + (row[0] + row[4]) / 2).toList();
     assert means.equals(List.of(150, 145, 187, 195, 215)) : means;
+}
+
+// %% tags=["check"]
+{   // The picture. Its controls are the placement, then who is lost, then who is needed.
+    var states = loseAndCommit(trips, "A A B B C", "A A A B B").states();
+    BiFunction<Integer, List<Integer>, String> after = (from, presses) -> {
+        int state = from;
+        for (int control : presses) state = states.controls(state).get(control).targets().getLast();
+        return states.caption(state).text();
+    };
+    assert after.apply(states.start(), List.of()).contains("commits in 60 ms") : states.caption(states.start());
+    assert after.apply(states.start(), List.of(1, 2, 6, 7)).contains("commits in 30 ms") : "nothing is lost, in three cities";
+    assert after.apply(states.start(), List.of(0, 1, 2, 6, 7)).contains("commits in 0 ms") : "nothing is lost, in two cities";
+    assert after.apply(states.start(), List.of(0, 3)).contains("No write can commit") : "A is lost, with three servers";
+    for (int state = 0; state < 2048; state++) {
+        var controls = states.controls(state);
+        long used = IntStream.rangeClosed(1, 5).filter(i -> controls.get(i).value() == 0 && controls.get(i + 5).value() == 1).count();
+        assert states.caption(state).text().contains("The write commits") == (used >= 3) : state;
+    }
+    assert cities == 3 && survivesAnyCity(trips, "A A B B C") : cities;
+    for (String fragile : List.of("A A A A A", "A A A A B", "A A A B B", "A A A B C")) assert !survivesAnyCity(trips, fragile) : fragile;
 }
 
 // %% tags=["check"]

@@ -6,10 +6,12 @@ import static distsys.Lab.constant;
 import static distsys.Lab.micros;
 import static distsys.Lab.ms;
 import static distsys.Lab.seconds;
+import static distsys.Lab.sketch;
 
 import distsys.Cluster;
 import distsys.LogBook;
 import distsys.Run;
+import distsys.Sketch;
 import distsys.algo.raft.Options;
 import distsys.algo.raft.Raft;
 import distsys.algo.raft.RaftClient;
@@ -121,20 +123,52 @@ public final class RealRaftFigures {
                 .violation(e -> e.type().equals("Value"), "a stale read");
     }
 
+    /** What a store such as etcd is for. */
+    public static Sketch everyoneAsksTheStore() {
+        return sketch("The shop cannot find its database without the store", "Ann web", "store db")
+                .icon("Ann", "person").icon("db", "disk")
+                .role("store", "five Raft servers").role("web", "web server")
+                .role("db", "database")
+                .arrow("Ann", "store", "db = new", "Ann records that the database has moved.")
+                .arrow("web", "store", "db?", "A web server starts, and looks up the address.")
+                .arrow("web", "db", "save order", "Only then can it take orders.");
+    }
+
+    static Duration[][] oneWay(int[][] trips) {
+        return Stream.of(trips).map(row -> IntStream.of(row)
+                .mapToObj(trip -> micros(500L * trip)).toArray(Duration[]::new))
+                .toArray(Duration[][]::new);
+    }
+
+    /** The library's ReadIndex, for a lesson that has not built its own yet. */
+    private static Raft confirming() {
+        return new Raft(Options.PAPER.withNoOp(true).withReads(Options.Reads.READ_INDEX)
+                .withElectionTimeout(ms(400), ms(600))) {
+            @Override protected void start() {
+                if (id().index() == 0) receive(id(), new Election());
+            }
+        };
+    }
+
+    /** How many ms a client in this city waits for each way to read, while A leads. */
+    public static double[] readTimes(int[][] trips, char city) {
+        var lookup = new Raft.Get("db");
+        return new double[] {waitFor(trips, lookup, Server::new, city, city),
+                waitFor(trips, lookup, Server::new, city, 'A'),
+                waitFor(trips, lookup, RealRaftFigures::confirming, city, 'A')};
+    }
+
     /**
      * How many ms a request from one of the cities A to E to another takes while A leads, or NaN.
      *
      * @param trips the round-trip times between the cities, in ms
      * @param down the cities whose servers have crashed
      */
-    public static double waitFor(int[][] trips, Object request, Supplier<Server> server,
+    public static double waitFor(int[][] trips, Object request, Supplier<? extends Raft> server,
                                  char from, char to, char... down) {
-        Duration[][] oneWay = Stream.of(trips).map(row -> IntStream.of(row)
-                .mapToObj(trip -> micros(500L * trip)).toArray(Duration[]::new))
-                .toArray(Duration[][]::new);
         var cities = cluster(5, server).latency(constant(ms(0))).withoutFields()
                 .client("client", sends(900, to - 'A', request))
-                .distances(oneWay, 0, 1, 2, 3, 4, from - 'A');
+                .distances(oneWay(trips), 0, 1, 2, 3, 4, from - 'A');
         for (char city : down) cities = cities.crash(city - 'A', ms(800));
         var call = cities.run(seconds(2)).orThrow().history().operations().getLast();
         return call.isOk() ? (call.returnedAt() - call.calledAt()) / 1e6 : Double.NaN;
