@@ -9,6 +9,7 @@
 // %% tags=["setup"]
 import static distsys.Lab.*;
 import static distsys.figures.ConsistencyFigures.*;
+import static distsys.figures.ReaderGroups.*;
 import static distsys.figures.RegisterBars.*;
 import distsys.algo.consistency.*;
 import distsys.algo.store.*;
@@ -64,25 +65,27 @@ sentToTheOldGate()
 // response would travel back. The client cannot tell when that instant was, only that it lies somewhere within the bar.
 //
 // Suppose that Ann's second write is slow, and that Bob and Eve both read while it is in progress. Bob gets the old gate, and Eve the new
-// one.
+// one. The bottom lane shows what a single copy would have had to hold.
 
 // %% jupyter={"source_hidden": true}
 // Drawing: two reads to drag, and the checker's verdict
 dragTheReads()
 
 // %% [markdown]
-// It could, and the dots show how. Each marks an instant at which its operation might have taken effect. In order of time, they say:
-// write 12, read 12, write 31, read 31. Every read returns the last write before it, just as it would with one copy.
+// A single copy could have done this, and the dots show how. Each marks an instant at which its operation might have taken effect, and
+// every read returns what the copy holds at its dot.
 //
 // > A history is **linearizable** if we can choose one instant within each operation, its *linearization point*, such that every read
 // > returns the value of the last write to its key, in the order of these points.
 //
 // Operations whose bars overlap are **concurrent**. (Unlike in lesson 15, the word here refers to real time.) Their points can come in
-// either order, so a read during a write may return the old value or the new one. *Try it:* let Eve read 12, and watch the points move.
+// either order, so a read during a write may return the old value or the new one.
 //
-// But if a read begins after a write has returned, the write's point is already in the past. The read must then see that write or a later
-// one, which rules out Bob's stale read at the top of the page. And if a write never gets a response? Then its bar never ends, so the write
-// may take effect at any later time, or never.
+// *Try it:* drag Bob's read to the right. The dot of Ann's write gives way, but it cannot leave her bar. Once Bob begins after she has
+// returned, you have the stale read from the top of the page. The red lines then show why no instant will do: the gate must change before
+// the first, but can change only after the second.
+//
+// And if a write never gets a response? Then its bar never ends, so the write may take effect at any later time, or never.
 //
 // The same definition works for other objects, such as locks and queues: each result must be what one copy would give in the order of the
 // points.
@@ -170,34 +173,40 @@ distsys.levels.Levels.named("which-gate")
 
 // %% [markdown]
 // Suppose that s1 has stored Ann's 31, but its `Store` messages to s2 and s3 are slow. While Ann is waiting, Bob reads, and when he has
-// finished, Eve does. Each hears from a different majority:
-//
-// | | s1 has v2: 31 | s2 has v1: 12 | s3 has v1: 12 |
-// |---|---|---|---|
-// | Bob hears from | ● | ● | |
-// | then Eve hears from | | ● | ● |
-//
-// <!-- reveal -->
+// finished, Eve does. You choose which replicas each of them hears from. Leave the write-back off for now.
 
 // %% jupyter={"source_hidden": true}
-// Drawing: Bob and then Eve read during a slow write
-readsDuringAWrite()
-
-// %% jupyter={"source_hidden": true}
-// The answer to the prediction, from that history
-reveal(question, areMajoritiesEnough(newThenOld()))
+// Drawing: two majorities to pick, and a run of the register for each choice
+pickTheMajorities()
 
 // %% [markdown]
-// Try to place the point of Ann's long write. Bob saw 31, so it must come before his read ends. Eve saw 12, so it must come after her read
-// begins. No instant is both, so the history is not linearizable, although no server has failed.
+// Of the three majorities that Eve could hear from, how many give her the old gate?
+
+// %% jupyter={"source_hidden": true}
+// The answer to the prediction, from the run that the picture starts with
+reveal(question, areMajoritiesEnough(withoutWriteBack()))
+
+// %% [markdown]
+// Only one does, but one is enough. No server has failed, and the history is not linearizable.
 //
 // <!-- end of reveal -->
+//
+// Why may Eve not get 12, when Ann's write is still in progress? Here are the same reads as bars.
+
+// %% jupyter={"source_hidden": true}
+// Drawing: Bob gets the new gate, and Eve the old one
+newThenOld()
+
+// %% [markdown]
+// Bob saw 31, so the write's point must come before his read ends. Eve saw 12, so it must come after hers begins. Drag her to the left, and
+// the history becomes linearizable as soon as the two reads overlap.
 //
 // In a linearizable register, **once any read has returned a value, no read that begins afterwards may return an older one**.
 //
 // The danger is a value that only a minority has, because the next majority can miss it. The cure is to let the read finish the writer's
 // work: before it returns, it stores the value that it found, with its version, on a majority. This is the **write-back**. It can be
-// skipped if the whole majority replied with the same version.
+// skipped if the whole majority replied with the same version. *Try it:* go back to the three replicas, turn the write-back on, and look
+// for a majority that gives Eve an older gate than Bob.
 //
 // That completes the **ABD** algorithm, named after Attiya, Bar-Noy and Dolev (1995), here in its form for several writers:
 //
@@ -287,31 +296,6 @@ class Replica extends ReplicaBase {
 }
 
 // %% [markdown]
-// Let's replay the story from the table. When Bob reads, only s1 has Ann's 31, and afterwards s1 is cut off, so Eve has to rely on s2 and
-// s3.
-
-// %%
-int S1 = 0, S2 = 1, S3 = 2, BOB = 4;         // clients are numbered after the replicas
-void writeAt(Client c, int replica, long value) {
-    c.call(c.node(replica), new Replica.Write(value), seconds(10));
-}
-void readAt(Client c, int replica) {
-    c.call(c.node(replica), new Replica.Read(), seconds(10));
-}
-
-// %%
-var slowStores = slowFromS1(ms(17), ms(2), ms(200));     // start, length, extra delay
-var normal = cluster(3, Replica::new).names("s1", "s2", "s3").latency(constant(ms(2)))
-        .fault(slowStores).partition(ms(45), ms(200), S1, BOB)
-        .client("Ann", c -> { writeAt(c, S1, 12); writeAt(c, S1, 31); })
-        .client("Bob", c -> { c.pause(ms(30)); readAt(c, S1); })
-        .client("Eve", c -> { c.pause(ms(50)); readAt(c, S3); }).run(ms(100));
-drawReads(normal).title("What does Bob’s read leave behind for Eve?")
-
-// %% [markdown]
-// Follow the colour. The replies from s2 and s3 still say 12, so s1 sends them its 31 before it answers Bob. Eve's majority is the same as
-// in the table, but this time she gets 31.
-//
 // ### Why it is linearizable
 //
 // Everything follows from one fact: **when an operation returns, a majority has its version or a newer one, and always will.** A write
@@ -321,8 +305,8 @@ drawReads(normal).title("What does Bob’s read leave behind for Eve?")
 // Bob's read returned before Eve's began, and their majorities share a replica, so she had to find his version or a newer one. Had she been
 // writing, she would have picked a higher counter still. The same holds whenever one operation returns before another begins.
 //
-// Now line up the writes by version, and after each write put the reads that returned it, in the order of their calls. Our run becomes: Ann
-// writes 12, Ann writes 31, Bob reads 31, Eve reads 31. Every read returns the last write before it.
+// Now line up the writes by version, and after each write put the reads that returned it, in the order of their calls. Our story becomes:
+// Ann writes 12, Ann writes 31, Bob reads 31, Eve reads 31. Every read returns the last write before it.
 //
 // It remains to place the points. Go along the line, and put each just after its own call or the previous point, whichever is later. Eve's
 // point could miss her bar only if an operation ahead of hers in the line began after she had finished. But we have just seen that such an
@@ -569,6 +553,33 @@ distsys.problems.Problems.named("register-read", 50)
 // ## Going further
 
 // %% [markdown]
+// ### The write-back, message by message
+//
+// Let's replay the story of section 3 on `Replica`. When Bob reads, only s1 has Ann's 31, and afterwards s1 is cut off, so Eve has to rely
+// on s2 and s3.
+
+// %%
+int S1 = 0, S2 = 1, S3 = 2, BOB = 4;         // clients are numbered after the replicas
+void writeAt(Client c, int replica, long value) {
+    c.call(c.node(replica), new Replica.Write(value), seconds(10));
+}
+void readAt(Client c, int replica) {
+    c.call(c.node(replica), new Replica.Read(), seconds(10));
+}
+
+// %%
+var slowStores = slowFromS1(ms(17), ms(2), ms(200));     // start, length, extra delay
+var normal = cluster(3, Replica::new).names("s1", "s2", "s3").latency(constant(ms(2)))
+        .fault(slowStores).partition(ms(45), ms(200), S1, BOB)
+        .client("Ann", c -> { writeAt(c, S1, 12); writeAt(c, S1, 31); })
+        .client("Bob", c -> { c.pause(ms(30)); readAt(c, S1); })
+        .client("Eve", c -> { c.pause(ms(50)); readAt(c, S3); }).run(ms(100));
+drawReads(normal).title("What does Bob’s read leave behind for Eve?")
+
+// %% [markdown]
+// Follow the colour. The replies from s2 and s3 still say 12, so s1 sends them its 31 before it answers Bob. That is why Eve gets 31,
+// although she never hears from s1.
+//
 // ### Take the write-back away
 //
 // How much of the write-back do we need? This optional puzzle takes a different shortcut from the one in section 3.
@@ -935,7 +946,7 @@ tested
     expect.accept(staleGate(), "sequential -linearizable");
     expect.accept(Story.of("a: write g 12\na: write g 31\nb: read g 31\nb: read g 12"), "-sequential");
     assert dragTheReads().text().contains("write 12, read 12, write 31, read 31") : dragTheReads().text();
-    expect.accept(newThenOld(), "sequential -linearizable");
+    expect.accept(withoutWriteBack(), "sequential -linearizable");
     expect.accept(flags, "causal -sequential");
     for (String key : List.of("annFlag", "bobFlag")) expect.accept(flags.only(o -> o.input().toString().contains(key)), "sequential");
     var forum = Story.of("a: write q 1\nb: read q 1\nb: write r 2\ne: read r 2\ne: read q nothing");
@@ -954,6 +965,28 @@ tested
     expect.accept(forumRun(100), "causal -linearizable");
     expect.accept(forumRun(10), "linearizable");
     assert forumRun(100).byProcess().get("eve").stream().allMatch(o -> ((List<?>) o.output()).get(1) == null) : "Eve sees neither";
+}
+
+// %% tags=["check"]
+{
+    BiFunction<distsys.see.interactive.States, String, String> dragging = (bars, name) -> bars.controls(bars.start()).stream()
+            .filter(control -> control.name().equals(name)).findFirst().get().targets().stream()
+            .map(state -> bars.caption(state).verdict().substring(0, 1)).collect(Collectors.joining());
+    // A read begins at 5 to 16 and takes 4, and Ann's second write lasts from 9 to 15.
+    assert dragging.apply(dragTheReads().states(), "Bob’s read").equals("✓✓✓✓✓✓✓✓✓✓✗✗");
+    assert dragging.apply(newThenOld().states(), "Eve’s read").equals("✓✓✓✓✓✓✗✗✗✗✗✗") && newThenOld().text().contains("Not linearizable");
+
+    var groups = pickTheMajorities().states();
+    assert groups.caption(groups.start()).text().contains("Not linearizable: first 31, then 12") : groups.caption(groups.start());
+    var all = new ArrayList<>(List.of(groups.start()));
+    for (int i = 0; i < all.size(); i++) for (var control : groups.controls(all.get(i))) {
+        for (int next : control.targets()) if (!all.contains(next)) all.add(next);
+    }
+    var broken = all.stream().filter(state -> groups.caption(state).verdict().startsWith("✗"))
+            .map(state -> groups.controls(state).stream().map(control -> "" + control.value()).collect(Collectors.joining())).sorted();
+    // The digits: write-back, Bob's replicas, Eve's replicas
+    assert all.size() == 128 && broken.toList().equals(List.of("0101011", "0110011", "0111011"));
+    assert all.stream().filter(state -> groups.caption(state).verdict().startsWith("✓")).count() == 2 * 4 * 4 - 3;
 }
 
 // %% tags=["check"]

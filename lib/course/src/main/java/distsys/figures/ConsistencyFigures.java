@@ -76,23 +76,6 @@ public final class ConsistencyFigures {
                 .arrow("s1", "Ann", "done", "The write returns. Every majority includes s1 or s2.");
     }
 
-    /** Bob and then Eve read during a slow write. */
-    public static History newThenOld() {
-        return Story.of("""
-                Ann: write gate 12
-                Ann: write gate 31 ...
-                Bob: read gate 31
-                Eve: read gate 12
-                Ann: returns
-                """);
-    }
-
-    /** That history, with its verdict. */
-    public static Shown readsDuringAWrite() {
-        return timeline(newThenOld(), Model.LINEARIZABLE)
-                .title("Bob gets the new gate, and then Eve gets the old one");
-    }
-
     /** What a history of majority reads and writes says about the prediction. */
     public static String areMajoritiesEnough(History history) {
         return ModelMap.of(history).verdict(Model.LINEARIZABLE) == Verdict.FAIL
