@@ -11,6 +11,7 @@ import static distsys.Lab.*;
 import static distsys.figures.RaftLabFigures.*;
 import distsys.algo.replica.Replica;
 import distsys.algo.replica.Replica.*;
+import distsys.figures.RaftScripts;
 
 lesson("46-lab-raft", "0.1")
 
@@ -48,29 +49,8 @@ notes(day(Plausible::new, s -> s.leads).seed(147).run())
 // | C, a memory | 3 | 13–15 | keeps them even if all servers crash at once |
 //
 // Each stage starts with something that your Raft still gets wrong, and gives you the rules that fix it. The rules are numbered for this
-// lab and its hints, by topic, so you will meet them out of order. When a stage passes, press **Play** to watch your servers.
-//
-// <details><summary>All fifteen rules on one screen</summary>
-//
-// | rule | in short | part and stage |
-// |--:|---|---|
-// | 1 | compare terms first | A2, A4 |
-// | 2 | on a timeout, become a candidate | A1 |
-// | 3 | one vote per term; a majority wins | A2 |
-// | 4 | a leader sends heartbeats | A3, A4 |
-// | 5 | reset the election timer on three occasions only | A3 |
-// | 6 | a leader only appends, and sends from `nextIndex` on | B1 |
-// | 7 | the consistency check | B3 |
-// | 8 | delete only on a conflict | B3 |
-// | 9 | acknowledge only what the message has verified | B2 |
-// | 10 | the election restriction | B4 |
-// | 11 | the commit rule: a majority has an entry from the leader's own term | B2, B5 |
-// | 12 | a follower commits no further than it acknowledges | B2 |
-// | 13 | save before you send | C1, C2 |
-// | 14 | save in one write, and only after a change | C1, C3 |
-// | 15 | restart as a follower | C2 |
-//
-// </details>
+// lab and its hints, by topic, so you will meet them out of order; here are [all fifteen on one screen](#All-fifteen-rules). When a stage
+// passes, press **Play** to watch your servers.
 //
 // **If you are stuck,** look at the check, which lists the steps for each method, and at the
 // [tables of all fields and messages](#State-and-messages). If that is not enough, ask for a hint, and then for a solution, if your copy of
@@ -627,13 +607,38 @@ grade("46-raft-log", MyRaft.class)
 // entry and all after it, and then appends what it lacks.
 //
 // Lesson 45's leader stepped back one entry per refusal. To skip all missing entries in one step, your refusal names the last index at
-// which the logs could still match: the smaller of `prevLogIndex` − 1 and your last index. In our example the follower's entry 3 is wrong
-// rather than missing, so the leader still steps back by one:
-//
-// | `prevLogIndex`, `prevLogTerm` | entries sent | the follower | its log afterwards |
-// |---|---|---|---|
-// | 3, 3 | `4` | refuses with index 2: its entry 3 has term 2 | `1 1 2 2 2` |
-// | 2, 1 | `3 4` | finds a conflict at index 3; acknowledges index 4 | `1 1 3 4` |
+// which the logs could still match: the smaller of `prevLogIndex` − 1 and your last index.
+
+// %% tags=["recorded"]
+// Recorded: our solution repairs a follower
+class Cued extends MyRaft {
+    @Override void resetElectionTimer() {}
+    @Override void sendHeartbeats() {}
+    @Override protected void request(NodeId script, Object cue) {
+        switch (cue) {
+            case RaftScripts.Hold hold -> { currentTerm = hold.term(); hold.terms().forEach(term -> log.add(new Entry(term, "note"))); }
+            case RaftScripts.Campaign _ -> startElection();
+            case RaftScripts.Write _ when role == Role.LEADER -> log.add(new Entry(currentTerm, "note"));
+            case RaftScripts.Send send when role == Role.LEADER -> replicate(servers().get(send.to()));
+            default -> {}
+        }
+        save();
+    }
+}
+var repairs = RaftScripts.repair(Cued::new);
+{
+    var states = repairs.states();
+    var stories = states.controls(states.start()).getFirst().targets().stream().map(opening -> states.controls(opening).getLast()
+            .targets().stream().map(step -> states.caption(step).text()).collect(Collectors.joining(" "))).toList();
+    assert stories.stream().allMatch(story -> story.contains("✓ The two logs are equal") && story.endsWith("applied 4 entries.")) : stories;
+    assert stories.get(0).matches(".*refused, index 2.*deletes its entries 3–5.*stored up to 4.*refused 1 message.*") : stories;
+    assert stories.get(1).matches(".*refused, index 1.*appends entries 2–4.*refused 1 message.*") : stories;
+}
+repairs
+
+// %% [markdown]
+// S2's entry 3 is wrong rather than missing, so the leader steps back by only one. Compare the log that is too short. In both runs, `match`
+// (the leader's `matchIndex`) moves only on an acknowledgement, and S2 applies nothing until the next heartbeat.
 //
 // - Put both rules into `onAppendEntries`.
 // - When `onAppended` gets a refusal, lower `nextIndex` to just past the index that it names, and replicate again. A duplicate refusal then
@@ -655,58 +660,49 @@ grade("46-raft-log", MyRaft.class)
 // has the later term is more up to date; if those terms are equal, the longer one is.
 //
 // In `startElection`, put the index and term of your last entry into `RequestVote`. In `onRequestVote`, compare them with your own. By rule
-// 5, refusing must not reset a running election timer.
+// 5, refusing must not reset a running election timer, or your cluster can end up [safe, but stuck](#Safe,-but-stuck).
 
 // %%
 grade("46-raft-log", MyRaft.class)
 
 // %% [markdown]
-// ### Safe, but stuck
-//
-// Why is rule 5 so strict? Here is our solution with one harmless-looking change: `adoptTerm` always resets the election timer. n0 was cut
-// off and missed the tea, so it cannot win, and its clock runs fast. It returns just as the leader crashes.
-
-// %% tags=["recorded"]
-// Recorded: our solution, but every later term resets the election timer
-Run<?> outdatedCandidate(Supplier<MyRaft> server) {
-    var fastClock = new distsys.run.Fault.ClockDrift(ms(0), 0, 1);
-    return cluster(3, server).seed(1).latency(constant(ms(3))).fault(fastClock).partition(ms(0), ms(500), 0)
-            .crash(s -> s.role == MyRaft.Role.LEADER, ms(500)).client("Ann", ann(3)).run(seconds(2));
-}
-class Resetting extends MyRaft {
-    @Override void adoptTerm(int later) { super.adoptTerm(later); resetElectionTimer(); }
-}
-var stalled = outdatedCandidate(Resetting::new);
-{
-    ToLongFunction<Run<?>> wins = r -> r.events().stream().filter(e -> String.valueOf(e.payload()).contains("leads term")).count();
-    assert stalled.sent("Noted") == 1 && wins.applyAsLong(stalled) == 1 : "no second leader";
-    assert wins.applyAsLong(outdatedCandidate(MyRaft::new)) > 1 : "rule 5 ends the stall";
-}
-Predicate<Event> asksForVote = e -> e.kind() == Kind.DELIVER && e.type().equals("RequestVote");
-stalled.timeline("role").rows("n0", "n2", "n1").tone("wait", "CANDIDATE").tone("work", "LEADER").between(ms(400), ms(1200))
-        .messages(e -> asksForVote.test(e) ? "term " + e.message().number("term") : "")
-        .mark(e -> asksForVote.test(e) && e.message().number("term") == 5, "n2 refuses, but resets its timer")
-        .subtitle("each arrow is a request for a vote")
-        .title("Two of three servers are up and connected, yet neither becomes the leader")
-
-// %% [markdown]
-// n2 has the tea and could win. But each of n0's requests brings a later term and resets n2's timer, so n2 never becomes a candidate. No
-// note is lost, yet no new one is saved, which is why the checks test liveness as well as safety.
-//
 // ### Part B, stage 5: figure 8
 //
-// Your Raft can still lose a committed note, in the way that you saw in [lesson 45](45-raft-log.ipynb) and figure 8 of the paper. The table
-// follows a single index, and shows the term of each server's entry there.
-//
-// | what happens | S1 | S2 | S3 | S4 | S5 |
-// |---|---|---|---|---|---|
-// | S1 leads term 2, copies an entry to S2, and crashes | 2 | 2 | | | |
-// | S3 and S4 elect S5 in term 3; it appends an entry and crashes | 2 | 2 | | | 3 |
-// | S1 returns, wins term 4, and copies its old entry to S3: a majority has it | 2 | 2 | 2 | | 3 |
-// | S1 crashes. S5 returns, wins term 5 (last term 3 beats last term 2), and copies its entry | 2 | 3 | 3 | 3 | 3 |
-//
-// Your class would commit in the third row, only to see the entry overwritten in the fourth. Run the check first, and it will steer your
-// cluster into such a run.
+// Your Raft can still lose a committed note, in the way that you saw in [lesson 45](45-raft-log.ipynb) and figure 8 of the paper.
+
+// %% tags=["recorded"]
+// Recorded: figure 8, with and without the second half of rule 11
+class Scripted extends MyRaft {
+    @Override void resetElectionTimer() {}
+    @Override void sendHeartbeats() {}
+    @Override protected void request(NodeId script, Object cue) {
+        switch (cue) {
+            case RaftScripts.Hold hold -> { currentTerm = hold.term(); hold.terms().forEach(term -> log.add(new Entry(term, "note"))); }
+            case RaftScripts.Campaign _ -> startElection();
+            case RaftScripts.Write _ when role == Role.LEADER -> log.add(new Entry(currentTerm, "note"));
+            case RaftScripts.Send send when role == Role.LEADER -> replicate(servers().get(send.to()));
+            default -> {}
+        }
+        save();
+    }
+}
+class CountsAny extends Scripted {
+    @Override void advanceCommitIndex() {
+        commitUpTo(matchIndex.values().stream().sorted(Comparator.reverseOrder()).toList().get(servers().size() / 2 - 1));
+    }
+}
+var eight = RaftScripts.figureEight(CountsAny::new, Scripted::new);
+{
+    var states = eight.states();
+    var ends = states.controls(states.start()).getFirst().targets().stream().map(end -> states.caption(end).verdict()).toList();
+    assert ends.equals(List.of("✗ Committed, and then overwritten.", "✓ Overwritten, but never committed.", "✓ Committed, and safe."))
+            : ends;
+}
+eight
+
+// %% [markdown]
+// Your class behaves like the first choice. Step to where S1, now in term 4, commits its entry of term 2, and then watch S5 erase it. Run
+// the check before you change anything, and it will steer your cluster into such a run.
 //
 // Had S1 also copied an entry of term 4 to S2 and S3, they would have refused S5. Once a majority has an entry of the current term, no
 // server that lacks it is up to date enough to win.
@@ -909,6 +905,60 @@ outcome(powerCut.run(ms(1400)))
 
 // %% [markdown]
 // ## Going further
+
+// %% [markdown]
+// ### All fifteen rules
+//
+// | rule | in short | part and stage |
+// |--:|---|---|
+// | 1 | compare terms first | A2, A4 |
+// | 2 | on a timeout, become a candidate | A1 |
+// | 3 | one vote per term; a majority wins | A2 |
+// | 4 | a leader sends heartbeats | A3, A4 |
+// | 5 | reset the election timer on three occasions only | A3 |
+// | 6 | a leader only appends, and sends from `nextIndex` on | B1 |
+// | 7 | the consistency check | B3 |
+// | 8 | delete only on a conflict | B3 |
+// | 9 | acknowledge only what the message has verified | B2 |
+// | 10 | the election restriction | B4 |
+// | 11 | the commit rule: a majority has an entry from the leader's own term | B2, B5 |
+// | 12 | a follower commits no further than it acknowledges | B2 |
+// | 13 | save before you send | C1, C2 |
+// | 14 | save in one write, and only after a change | C1, C3 |
+// | 15 | restart as a follower | C2 |
+
+// %% [markdown]
+// ### Safe, but stuck
+//
+// Why is rule 5 so strict? Here is our solution with one harmless-looking change: `adoptTerm` always resets the election timer. n0 was cut
+// off and missed the tea, so it cannot win, and its clock runs fast. It returns just as the leader crashes.
+
+// %% tags=["recorded"]
+// Recorded: our solution, but every later term resets the election timer
+Run<?> outdatedCandidate(Supplier<MyRaft> server) {
+    var fastClock = new distsys.run.Fault.ClockDrift(ms(0), 0, 1);
+    return cluster(3, server).seed(1).latency(constant(ms(3))).fault(fastClock).partition(ms(0), ms(500), 0)
+            .crash(s -> s.role == MyRaft.Role.LEADER, ms(500)).client("Ann", ann(3)).run(seconds(2));
+}
+class Resetting extends MyRaft {
+    @Override void adoptTerm(int later) { super.adoptTerm(later); resetElectionTimer(); }
+}
+var stalled = outdatedCandidate(Resetting::new);
+{
+    ToLongFunction<Run<?>> wins = r -> r.events().stream().filter(e -> String.valueOf(e.payload()).contains("leads term")).count();
+    assert stalled.sent("Noted") == 1 && wins.applyAsLong(stalled) == 1 : "no second leader";
+    assert wins.applyAsLong(outdatedCandidate(MyRaft::new)) > 1 : "rule 5 ends the stall";
+}
+Predicate<Event> asksForVote = e -> e.kind() == Kind.DELIVER && e.type().equals("RequestVote");
+stalled.timeline("role").rows("n0", "n2", "n1").tone("wait", "CANDIDATE").tone("work", "LEADER").between(ms(400), ms(1200))
+        .messages(e -> asksForVote.test(e) ? "term " + e.message().number("term") : "")
+        .mark(e -> asksForVote.test(e) && e.message().number("term") == 5, "n2 refuses, but resets its timer")
+        .subtitle("each arrow is a request for a vote")
+        .title("Two of three servers are up and connected, yet neither becomes the leader")
+
+// %% [markdown]
+// n2 has the tea and could win. But each of n0's requests brings a later term and resets n2's timer, so n2 never becomes a candidate. No
+// note is lost, yet no new one is saved, which is why the checks test liveness as well as safety.
 
 // %% [markdown]
 // ### Snapshots
