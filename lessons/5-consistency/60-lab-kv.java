@@ -12,6 +12,7 @@
 // %% tags=["setup"]
 import static distsys.Lab.*;
 import static distsys.figures.KeyValueLabFigures.*;
+import static distsys.figures.StoreLogs.*;
 import distsys.algo.replica.*;
 import distsys.algo.replica.Calls.*;
 import distsys.run.Fault;
@@ -269,17 +270,28 @@ reveal(question, compared(twoCoffees(cafe(Remembers::new)), twoCoffees(cafe(Naiv
 //
 // <!-- end of reveal -->
 //
-// To see why, follow the server that takes over from n0:
-//
-// | what happens | its log | its session for Ann |
-// |---|---|---|
-// | n0 sends it Ann's request, and crashes before announcing a commit | coffee | none |
-// | It is elected. Ann retries; there is no session, so it proposes the request | coffee, coffee | none |
-// | Both entries are committed, and both are executed | coffee, coffee | request 1: done |
-//
-// Look at the middle row. The first copy is in the log, but it has not been applied, because a new leader commits old entries only together
-// with one of its own term, and it has none yet. (Our Raft omits lesson 45's no-op. Even with it, the retry could arrive before the no-op
-// was committed.) A session knows only about requests that have been *applied*, so the retry looks new.
+// To see why, watch n1 take over. The picture shows two stores in the same crash. It starts with one that works; switch to the second,
+// which is `Remembers`, and step to the moment when Ann's retry reaches n1.
+
+// %% tags=["recorded"]
+// Recorded: our solution and Remembers, when the leader crashes before it can reply
+var filtered = cafe(MyStore::new).latency(constant(ms(5))).seed(78).crash(0, ms(412)).run();
+var retried = retriedOrder(filtered, cafe(Remembers::new).latency(constant(ms(5))).seed(78).crash(0, ms(412)).run());
+{
+    var states = retried.states();
+    var ends = states.controls(states.start()).getFirst().targets();
+    assert states.caption(ends.get(0)).verdict().equals("✓ Ann reads “coffee”.") && states.description(ends.get(0)).contains("skipped at 2");
+    assert states.caption(ends.get(1)).verdict().equals("✗ Ann reads “coffee coffee”.");
+    assert states.controls(ends.get(1)).getLast().targets().stream().map(states::description)
+            .anyMatch(step -> step.contains("n1: 1: #1 coffee, 2: #1 coffee; no order yet")) : "the retry finds nothing applied";
+    assert storePage("", MyStore.class, asker, 1).page().contains("3 of 3 targets met");
+}
+retried
+
+// %% [markdown]
+// The first copy is in n1's log, but it has not been applied, because a new leader commits old entries only together with one of its own
+// term. (Our Raft omits lesson 45's no-op. Even with it, the retry could arrive before the no-op was committed.) A session knows only about
+// requests that have been *applied*, so the retry looks new.
 //
 // So **let duplicates into the log, and filter them when they are applied**. By then every earlier entry has been applied, so the session
 // cannot miss a first copy. Sessions are now replicated just like the map: every server builds the same ones from the same log, and so
@@ -297,22 +309,8 @@ reveal(question, compared(twoCoffees(cafe(Remembers::new)), twoCoffees(cafe(Naiv
 // Does a `Put` need the filter too? Writing the same value twice looks harmless. But if Ann puts `x = 1`, Bob reads it and puts `x = 2`,
 // and then a copy of Ann's request is applied, Bob's write is undone.
 //
-// With this filter, Ann gets two coffees in none of the 100 runs. Here is our solution when the leader crashes. The new leader, n1,
-// executes the first copy and skips the second, but says "done" to both.
-
-// %% tags=["recorded"]
-// Recorded: our solution, when the leader crashes before it can reply
-var filtered = cafe(MyStore::new).latency(constant(ms(5))).seed(78).crash(0, ms(412)).run();
-var answers = replies(filtered).stream().filter(e -> e.node().index() == 1 && e.message().number("number") == 1).toList();
-assert answers.size() == 2 && lastRead(filtered).equals("“coffee”");
-assert filtered.events().stream().anyMatch(e -> e.payload().contains("committed 2:") && e.payload().contains("coffee"));
-assert storePage("", MyStore.class, asker, 1).page().contains("3 of 3 targets met");
-conversation(filtered).without(e -> e.from() != null && e.from().name().equals("n2") && !e.payload().equals("not leader"))
-        .mark(answers.getLast().seq(), "skips the second copy")
-        .title("The order is in the log twice, but Ann reads one coffee")
-        .subtitle("Raft’s own messages, and n2’s copies of the replies, are not drawn")
-
-// %% [markdown]
+// With this filter, Ann gets two coffees in none of the 100 runs.
+//
 // ### Stage 2: filter duplicates
 //
 // Now servers crash, and messages are lost, late or duplicated. Add sessions to `MyStore`, so that each request is executed once, however
@@ -351,15 +349,13 @@ Asker asker = (client, number, what) -> ask(client, number, what);
 // %%
 var cut = isolateN0(ms(500), ms(1500));                // start, length
 var stale = changeOfMind(FromMemory::new, asker).fault(cut).seed(78).run();
-checkedConversation(stale).follow("tea", "coffee")
-        .title("Bob reads " + lastRead(stale) + ": " + verdict(stale))
+bobsRead(stale, changeOfMind(Naive::new, asker).fault(cut).seed(78).run())
 
 // %% [markdown]
-// The others have elected n1, but the news cannot reach n0, which still believes that it leads. That does no harm to Ann's coffee: n0
-// cannot commit it, and stays silent, so she tries n1. But n0 asks no other server before it answers Bob. He gets a stale value, the tea
-// that Ann had already replaced.
+// The others have elected n1, but the news cannot reach n0, which still believes that it leads. It cannot commit Ann's coffee, so she
+// tries n1. But n0 asks no other server before it answers Bob, and he gets a stale value.
 //
-// Now change `FromMemory` to `Naive`. Since n0 cannot commit Bob's `Get` either, he moves on to n1, and reads "coffee". Why is a read in
+// Now send the read through the log. Since n0 cannot commit Bob's `Get` either, he moves on to n1, and reads "coffee". Why is a read in
 // the log never stale? Ann's write was committed before Bob asked, and a committed entry is never displaced. So his `Get` can be committed
 // only at a later index, and is executed after her write.
 
@@ -455,18 +451,7 @@ service.call("GET", "order")
 
 // %% [markdown]
 // The write was on a majority before you saw `OK`, so at least one survivor had it, and only a server that had it could win the election.
-// Here is such a takeover, recorded from our own processes.
-
-// %% tags=["recorded"]
-// Recorded: a real election, after the leader's process was killed
-RealRun.sample().title("The leader’s process is killed, and the tea survives").follow("tea")
-        .log("log", "put {command.what.value} | get", "commitIndex")
-        .routine("AppendEntries entries=[]").label("AppendEntries entries=[]", "heartbeat").label("AppendEntries", "entry")
-        .label("Appended", "stored").label("RequestVote", "vote for me").label("Vote", "yes")
-        .label("ClientRequest", "get").label("ClientReply", "{answer.value}").until("ClientReply")
-        .note("ClientRequest", "The read reaches the new leader.").note("ClientReply", "The read is committed, and returns the tea.")
-
-// %% [markdown]
+//
 // But those survivors still had the order in memory. What if there are no survivors?
 
 // %% tags=["live"] sample="60-kill-all"
@@ -487,17 +472,7 @@ System.out.println(real);
 real.check()
 
 // %% [markdown]
-// Finally, watch the election that your first kill caused. It is usually the second in the list.
-
-// %% tags=["live"]
-real.election(2)
-
-// %% [markdown]
-// <!-- in a notebook -->The view opens as the winner's timer fires.<!-- on the page: Here on the website, use the recording above. --> Step
-// forward and back. Whose vote decides the election, and for how long is the service without a leader?
-//
-// If you are running your own Raft from lab 46, `real.election(2).debug()` also shows the lines of your code that run at each step. And if
-// you wonder what happens with two servers down, there is [more to try](#More-about-the-real-service).
+// You can also [watch the election](#A-real-election) that your first kill caused, or [try more](#More-about-the-real-service).
 
 // %% [markdown]
 // ## What to remember
@@ -585,6 +560,32 @@ real.election(2)
 
 // %% [markdown]
 // ## Going further
+
+// %% [markdown]
+// ### A real election
+//
+// Here is a takeover, recorded from our own processes.
+
+// %% tags=["recorded"]
+// Recorded: a real election, after the leader's process was killed
+RealRun.sample().title("The leader’s process is killed, and the tea survives").follow("tea")
+        .log("log", "put {command.what.value} | get", "commitIndex")
+        .routine("AppendEntries entries=[]").label("AppendEntries entries=[]", "heartbeat").label("AppendEntries", "entry")
+        .label("Appended", "stored").label("RequestVote", "vote for me").label("Vote", "yes")
+        .label("ClientRequest", "get").label("ClientReply", "{answer.value}").until("ClientReply")
+        .note("ClientRequest", "The read reaches the new leader.").note("ClientReply", "The read is committed, and returns the tea.")
+
+// %% [markdown]
+// If you have run the service yourself, watch the election that your first kill caused. It is usually the second in the list.
+
+// %% tags=["live"]
+real.election(2)
+
+// %% [markdown]
+// <!-- in a notebook -->The view opens as the winner's timer fires.<!-- on the page: Here on the website, use the recording above. --> Step
+// forward and back. Whose vote decides the election, and for how long is the service without a leader?
+//
+// If you are running your own Raft from lab 46, `real.election(2).debug()` also shows the lines of your code that run at each step.
 
 // %% [markdown]
 // ### More about the real service
@@ -935,7 +936,9 @@ stress(MyStore::new, asker, 50)            // 50 is the number of seeds
     assert stale.events().stream().anyMatch(e -> e.payload().contains("leads term 2") && e.node().index() == 1) : "n1 leads";
     var logged = changeOfMind(Naive::new, asker).fault(cut).seed(78).run();
     assert lastRead(logged).equals("“coffee”") && verdict(logged).equals("linearizable") : logged.history();
-    assert checkedConversation(stale).text().contains("stale value") && !checkedConversation(logged).text().contains("stale") : "callout";
+    var reads = bobsRead(stale, logged).states();
+    assert reads.controls(reads.start()).getFirst().targets().stream().map(end -> reads.caption(end).verdict()).toList()
+            .equals(List.of("✗ Bob reads “tea”.", "✓ Bob reads “coffee”.")) : "the picture";
     assert lastRead(changeOfMind(Naive::new, asker).partition(ms(500), ms(2500), 0, 4).seed(78).run()).equals("nothing")
             : "Bob is with n0";
 
