@@ -6,6 +6,7 @@
 // %% tags=["setup"]
 import static distsys.Lab.*;
 import static distsys.figures.OverloadFigures.*;
+import static distsys.figures.StormLoads.*;
 import distsys.algo.overload.*;
 import distsys.run.Distribution;
 import distsys.run.Fault;
@@ -108,6 +109,7 @@ class Web extends Users {                          // requests come at even inte
     record Retry(int request, int attempt) {}
     int attempts = 2;                              // per request, at most
     Web(int demand) { super(demand); }
+    Web trying(int times) { attempts = times; return this; }
 
     @Override protected void ask(int request, int attempt) {
         var query = new Query(request, attempt, now().plusSeconds(1));  // its deadline
@@ -153,56 +155,44 @@ storm.traffic("Does the site recover when the network does?")
 // (papers say *sustaining effect*).
 //
 // An overload that outlives its trigger in this way is a **metastable failure**. One that ends with its cause, such as a flood of visitors,
-// is not.
-//
-// When is a system sure to recover? At worst, every request uses all its attempts, so the queue is certain to drain only if
-//
-// > **demand × attempts per request < capacity**
-//
-// With two attempts, our demand must be below 150. That is the system's **hidden capacity**, so called because a load test without a
-// trigger would report 300. The site can therefore be in three states:
-//
-// | state | demand | what happens |
-// |---|---|---|
-// | *stable* | below 150 | any backlog drains on its own |
-// | *vulnerable* | 150 to 300 | all looks well, but a strong enough trigger starts the loop |
-// | *metastable* | 150 to 300 | the loop is running, and there is no goodput |
-//
-// Many systems are left vulnerable for years, on purpose: ours would need nearly twice the hardware to be stable.
-//
-// ### The edge
-//
-// Our site is vulnerable, and ten seconds brought it down. Would a shorter outage be enough?
+// is not. Ten seconds without a network started ours. Would a shorter outage be enough?
 
 // %%
 var edge = "At 280 requests a second, how long an outage starts a lasting storm?";
 predict(edge, "", "about 0.1 s", "about 1 s", "about 3 s", "about 8 s")
 
 // %% [markdown]
-// The slider sets the length of the outage.
-//
-// <!-- reveal -->
+// The picture shows the loop at three moments. Follow the upper bar of each pair: the users ask for no more than before, but the retries
+// double the load. Shorten the outage until the site survives. Then go back to 2,000 ms, and switch off the retries.
 
 // %%
-knob("outage (ms)", List.of(100, 500, 950, 1050, 3000),
-        millis -> outageOf(ms(millis), () -> new Web(280), Database::new)
-            .traffic("How long an outage can the site survive?")).at(1050)
+retryStorm(280, (demand, n) -> new Web(demand).trying(n), Database::new)
+
+// %% [markdown]
+// Now compare the edge that you found with your guess.
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction: the shortest of these outages after which goodput is gone
 reveal(edge, shortestFatalOutage(() -> new Web(280), Database::new))
 
 // %% [markdown]
-// An outage of 1,050 ms brings the site down for good. Now move the slider one step to the left: after 950 ms, not a single request fails,
-// because no query waits for a whole second. Just beyond the timeout, the first retries appear, and with so little capacity to spare they
-// tip the system over.
+// An outage of 1,050 ms brings the site down for good, yet after 950 ms not a single request fails, because no query waits for a whole
+// second. Just beyond the timeout, the first retries appear, and with so little capacity to spare they tip the system over.
 //
 // <!-- end of reveal -->
 //
-// The way back is much harder, because the demand must now fall below 150, not just below 300. An operator has to turn away traffic, let
-// the queue drain, and readmit users gradually. Even then, the next burst of traffic could start the same storm. So **it is the loop that
-// needs fixing**. *Try it:* delete the line marked `RULE 1` in `Web`, and run the cells again. Does the slider's outage still do lasting
-// harm?
+// ### The hidden capacity
+//
+// Switch the retries on again, and add a second database. Each now gets 140 requests a second, and even with a retry for every one of them,
+// its bar stays below the line. So the queue drains, and the storm ends. A system is sure to recover only if
+//
+// > **demand × attempts per request < capacity**
+//
+// With two attempts, a database's demand must be below 150. That is its **hidden capacity**, so called because a load test without a
+// trigger would report 300. Below 150, the site is *stable*. Between 150 and 300 it is *vulnerable*: all looks well, until a trigger starts
+// the loop. Many systems are left vulnerable on purpose, since ours would need nearly twice the hardware to be stable.
+//
+// So rather than buy hardware, or turn away half of the users in every storm, let's **fix the loop**.
 //
 // ## 4 · Cut the loop at the server
 //
@@ -234,19 +224,19 @@ class NewestFirst extends Database {               // LIFO
 }
 
 // %% [markdown]
-// Let's put each design through an outage of 2 s, with the same retrying web server.
+// Try each design in our picture. Which ones turn the late replies into timely ones?
 
 // %%
 var remedies = new LinkedHashMap<String, Supplier<Database>>();
-for (int limit : List.of(600, 150)) {
-    remedies.put("queue of " + limit, () -> new Bounded(limit));
-}
+remedies.put("none", Database::new);
+remedies.put("queue of 600", () -> new Bounded(600));
+remedies.put("queue of 150", () -> new Bounded(150));
 remedies.put("deadlines", Punctual::new);
 remedies.put("LIFO", NewestFirst::new);
-goodputAfterOutage(280, Web::new, remedies)
+shedLoad(280, (demand, n) -> new Web(demand).trying(n), remedies)
 
 // %% [markdown]
-// Three of the four end the storm, because they spend the capacity on replies that will arrive in time. Goodput even exceeds the demand
+// Three of the four remedies work, because they spend the capacity on replies that will arrive in time. Goodput even exceeds the demand
 // while the database catches up. So why does the queue of 600 fail? When it is full, it holds two seconds of work, so every query that it
 // admits expires there. A queue of 150 holds only half a second, as long as the database keeps its speed. **A limit helps only if a full
 // queue is served within the timeout.**
@@ -255,23 +245,7 @@ goodputAfterOutage(280, Web::new, remedies)
 // the 10 ms in `Punctual` to 0. The database then picks queries that are just about to expire, and finishes them just too late.
 //
 // We can also combine admission control with deadlines. If two seconds of work are waiting and a new query has only one second left, the
-// database can refuse it right away. Here is the opening run again, with that rule.
-
-// %% tags=["recorded"]
-// Recorded: the opening run, with an admission rule
-Object withAdmission() {
-    var run = miniature(() -> new Database() {
-        @Override protected void receive(NodeId from, Object msg) {
-            boolean refused = msg instanceof Query query
-                    && !new MyPolicy().admit(queue.size() + (busy ? 1 : 0), 1000 / capacity, query.deadline().minus(now()).toMillis());
-            if (!refused) super.receive(from, msg);
-        }
-    });
-    assert run.node(0) instanceof Web web && web.inTime() == web.replies() && web.inTime() > 40 : "no work is wasted";
-    return queueOf(run).at(ms(5_700)).subtitle(inMiniature)
-            .title("With an admission rule, the queue stays short and no work is wasted");
-}
-withAdmission()
+// database can refuse it right away. You will now write that rule.
 
 // %% [markdown]
 // ### Your turn: a retry budget and an admission rule
@@ -616,7 +590,7 @@ contended
 // *equal jitter* always waits at least half of the ceiling; that narrows the spread and adds idle time, so it is slower. Retrying
 // immediately is fastest here, but our row pays nothing for a failed write. *Try it:* delete rule 2.
 //
-// ### LIFO and circuit breakers in pictures
+// ### LIFO, admission and circuit breakers in pictures
 //
 // Here is the opening run with LIFO. Expired queries still fill the queue, but fresh ones overtake them.
 
@@ -636,6 +610,25 @@ var inMiniature = "%d new requests a second, and the database can serve %d; "
         .formatted(asking, serving)
         + "the network holds queries back from %d s to %d s".formatted(fails, works);
 queueOf(miniature(NewestFirst::new)).subtitle(inMiniature)
+
+// %% [markdown]
+// With the admission rule of your exercise, the expired queries never enter the queue.
+
+// %% tags=["recorded"]
+// Recorded: the opening run, with an admission rule
+Object withAdmission() {
+    var run = miniature(() -> new Database() {
+        @Override protected void receive(NodeId from, Object msg) {
+            boolean refused = msg instanceof Query query
+                    && !new MyPolicy().admit(queue.size() + (busy ? 1 : 0), 1000 / capacity, query.deadline().minus(now()).toMillis());
+            if (!refused) super.receive(from, msg);
+        }
+    });
+    assert run.node(0) instanceof Web web && web.inTime() == web.replies() && web.inTime() > 40 : "no work is wasted";
+    return queueOf(run).at(ms(5_700)).subtitle(inMiniature)
+            .title("With an admission rule, the queue stays short and no work is wasted");
+}
+withAdmission()
 
 // %% [markdown]
 // A client can also stop calling altogether. A **circuit breaker** is normally *closed*, and lets calls through. If too many fail, it
@@ -766,6 +759,29 @@ circuitBreaker()
         }
     };
     assert site(() -> new Web(280), noMargin, seconds(2), seconds(10)).atEnd("replies in time") < 30 : "no margin";
+}
+
+// %% tags=["check"]
+{
+    java.util.function.BiFunction<distsys.see.interactive.States, List<String>, Integer> choose = (states, options) -> {
+        int state = states.start();
+        for (String option : options) {
+            var choice = states.controls(state).stream().filter(c -> c.labels().contains(option)).findFirst().orElseThrow();
+            state = choice.targets().get(choice.labels().indexOf(option));
+        }
+        return state;
+    };
+    var loop = retryStorm(280, (demand, n) -> new Web(demand).trying(n), Database::new).states();
+    Function<List<String>, String> said = options -> loop.caption(choose.apply(loop, options)).text();
+    assert said.apply(List.of()).matches("✗.* 560 queries.*") && said.apply(List.of("1050")).startsWith("✗") : said.apply(List.of());
+    assert said.apply(List.of("950")).startsWith("✓") && said.apply(List.of("off")).contains("recovering") : said.apply(List.of("off"));
+    assert said.apply(List.of("2")).startsWith("✓") : said.apply(List.of("2"));
+    assert loop.description(choose.apply(loop, List.of("2"))).contains("queries 93%") : "two databases stay below the line";
+    var shed = shedLoad(280, (demand, n) -> new Web(demand).trying(n), remedies).states();
+    for (String name : remedies.keySet()) {
+        String verdict = shed.caption(choose.apply(shed, List.of(name))).text();
+        assert verdict.startsWith(name.equals("none") || name.equals("queue of 600") ? "✗" : "✓") : name + verdict;
+    }
 }
 
 // %% tags=["check"] without="RULE 1"

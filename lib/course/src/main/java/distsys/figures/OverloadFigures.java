@@ -28,7 +28,6 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
@@ -152,7 +151,7 @@ public final class OverloadFigures {
     /** A run whose network fails at 3 s, and the second at which it is repaired. */
     public record Outage(Run<?> run, double repairedAt) {
 
-        /** The "queries sent", "replies" or "replies in time" of each second. */
+        /** The "requests", "queries sent", "replies" or "replies in time" of each second. */
         public double[] perSecond(String count) {
             double[] totals = run.series(count).values();
             return IntStream.range(0, totals.length)
@@ -186,6 +185,7 @@ public final class OverloadFigures {
             Duration outage, Duration length) {
         var site = cluster(1, web).with(1, database).latency(constant(ms(1)))
                 .withoutFields().keeping(1).events(5_000_000)
+                .probe("requests", seconds(1), nodes -> webOf(nodes).requests)
                 .probe("queries sent", seconds(1), nodes -> webOf(nodes).sent)
                 .probe("replies", seconds(1), nodes -> webOf(nodes).replies)
                 .probe("replies in time", seconds(1), nodes -> webOf(nodes).inTime);
@@ -216,21 +216,6 @@ public final class OverloadFigures {
             return millis == 100 ? "about 0.1 s" : "about " + millis / 1000 + " s";
         }
         return "none of these";
-    }
-
-    /** A bar for each database: its goodput after an outage of 2 s. */
-    public static Chart goodputAfterOutage(int demand, IntFunction<LoadGenerator> web,
-            Map<String, ? extends Supplier<? extends Node<?>>> databases) {
-        ToDoubleFunction<String> goodput = name -> {
-            var outage = outageOf(seconds(2), () -> web.apply(demand), databases.get(name));
-            var afterRepair = Arrays.stream(outage.perSecond("replies in time")).skip(5);
-            return Math.round(afterRepair.average().orElse(0));
-        };
-        return chart("Which kinds of load shedding bring the site back?")
-                .y("replies in time (per second)")
-                .subtitle("average over the 10 s after an outage of 2 s, at " + demand
-                        + " requests a second")
-                .bars("goodput", databases.keySet(), name -> name, goodput);
     }
 
     /** One request in an overloaded system. */
