@@ -1,7 +1,7 @@
 // %% [markdown] tags=["edition:5"]
 // # 32 · memberlist and Serf
 //
-// **Why does a cluster of healthy servers fall apart, and what does it take to keep it together?**
+// **When a partition has healed, how do the two halves become one cluster again?**
 //
 // Ann runs a database on six servers. They keep track of each other with [memberlist](https://github.com/hashicorp/memberlist), the SWIM
 // library inside HashiCorp's Consul and Nomad. At 10 s, someone pulls out the cable between her two racks. A minute later it is back.
@@ -18,22 +18,19 @@ import distsys.run.Fault;
 lesson("32-memberlist-and-serf", "0.1")
 
 // %% jupyter={"source_hidden": true}
-// Drawing: six servers, whose cable is out for a minute
-lists(split(Server::new))
+// Drawing: what each rack says, a minute after the cable is back
+twoAnswers(split(Server::new, 60))
 
 // %% [markdown]
-// Each lane shows how many members that server considers alive. While the cable is out, each half declares the other dead, as it must.
-// But from 70 s on, no message is lost, and Ann still has two databases instead of one.
-//
-// We will follow her cluster through three troubles: this partition, an overloaded server, and a change that does not reach every server.
-// Each time, we ask what the library does for her, and what it leaves to her.
+// While the cable was out, each half declared the other dead, as it had to. But now no message is lost, and Ann still has two databases
+// instead of one. We will first reunite the servers' lists of members, and then their data.
 //
 // | | |
 // |---|---|
 // | **Time** | @reading · exercise 30–60 min · the readings 60 min |
 // | **Needs** | [30](30-epidemics.ipynb): rumours, anti-entropy and versions · [31](31-swim.ipynb): probes, suspicion and incarnations |
-// | **Goals** | reunite a cluster after a partition; explain how Lifeguard keeps a slow server from expelling healthy ones; build an application on a membership library |
-// | **Assumptions** | *network:* delays and loses messages, and is partitioned · *nodes:* are overloaded, or crash and come back without memory · *timing:* any timeout may be wrong |
+// | **Goals** | explain why a partition can outlive its cause; reunite a cluster's lists of members; make an application's data converge on top of a membership library |
+// | **Assumptions** | *network:* delays and loses messages, and is partitioned · *nodes:* may be slow, or crash and come back without memory · *timing:* any timeout may be wrong |
 
 // %% [markdown]
 // ## 1 · The network heals, but the cluster does not
@@ -56,9 +53,22 @@ predict(silence, "", "a server that was declared dead may not send anything",
         "no server contacts one that it considers dead",
         "they need a majority to agree", "they do, after some minutes")
 
+// %% [markdown]
+// Pull the cable yourself. The left rack holds n0 to n2, and the right rack n3 to n5. Each bar shows how many servers suspect that one, or
+// consider it dead. In the grid, each row is one server's list, and an empty cell means *alive*.
+
+// %%
+// split cuts the cable at 10 s, and racks draws the run's beliefs()
+knob("the cable is out for (s)", List.of(2, 5, 10, 20, 40, 60),
+        length -> racks(split(Server::new, length))).at(60)
+
+// %% [markdown]
+// Step back through the run, and watch the two dark blocks form. Then shorten the outage until the cluster recovers on its own. What do the
+// servers believe at the moment when the cable comes back, in the runs that recover and in those that don't?
+
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction: count the messages between the halves after 70 s
-reveal(silence, countAttempts(split(Server::new)))
+reveal(silence, countAttempts(split(Server::new, 60)))
 
 // %% [markdown]
 // Each half is a healthy cluster of three, and has no reason to look further.
@@ -67,9 +77,9 @@ reveal(silence, countAttempts(split(Server::new)))
 //
 // ## 2 · Call the dead
 //
-// Anti-entropy converges only if servers keep choosing each other as partners. But probes and push-pull skip dead members, and rumours go
-// to them for only 30 s. After a short partition, some servers are still merely suspects, so they are probed and the halves meet again.
-// After a long one, no loop ever crosses the gap.
+// Anti-entropy converges only if servers keep choosing each other as partners. But probes and push-pull skip dead members, and the rumours
+// soon run out. After an outage of 10 s, some servers are still merely suspects, so they are probed and the halves meet again. After 20 s,
+// every suspicion has become a death, and no loop ever crosses the gap.
 //
 // The repair is to doubt a death now and then. **Serf**, a layer between memberlist and applications such as Consul, remembers failed
 // members for 24 hours. Every 30 s it may try a push-pull with one of them. In our Java, the library calls `begin` at the start, and `hear`
@@ -97,17 +107,16 @@ class Reconnecting extends Server {
 }
 
 // %%
-// Our helper split pulls the same cable, and lists draws the run
-var reunited = split(Reconnecting::new);
-lists(reunited)
+knob("the cable is out for (s)", List.of(2, 5, 10, 20, 40, 60),
+        length -> racks(split(Reconnecting::new, length))).at(60)
 
 // %% [markdown]
-// The first attempt with the cable back, at 90 s, is enough. Each server tries with probability *failed / alive*, or always if half or
-// more have failed, as here. That keeps the usual case cheap: if one of 101 servers is really down, the other 100 make about one attempt
-// per 30 s between them.
+// Now the racks reunite at every position of the slider. After the one-minute outage, the first attempt with the cable back, at 90 s, is
+// enough. Each server tries with probability *failed / alive*, or always if half or more have failed, as here. That keeps the usual case
+// cheap: if one of 101 servers is really down, the other 100 make about one attempt per 30 s between them.
 //
-// There is a trap in that first exchange. Suppose that n0 calls n3, whose list says that n0's neighbour n1 is dead. By lesson 31's rule
-// the worse status wins, so n0 would expel a healthy server from its own half. memberlist is more careful:
+// Why does every server refute something at 90 s (the diamonds)? Suppose that n0 calls n3, whose list says that n0's neighbour n1 is dead.
+// By lesson 31's rule the worse status wins, so n0 would expel a healthy server from its own half. memberlist is more careful:
 //
 // 1. n0 treats a death that it learns by push-pull as a mere *suspicion*, and spreads that.
 // 2. n1 hears the suspicion, and refutes it with a higher incarnation number.
@@ -115,76 +124,11 @@ lists(reunited)
 //
 // If you use memberlist without Serf, reconnecting is your job: call its `Join` with the known addresses periodically, not just at startup.
 //
-// ## 3 · One slow server accuses the rest
+// ## 3 · The data has split too
 //
-// The next day, a huge query overloads n0 from 5 s to 45 s, so that every message to or from it takes 3 s longer. The other five servers
-// are fine. memberlist has three defences against this, which we first switch off.
-
-// %%
-int slow = 0;                                      // the slow server's number
-Cluster<Swim> overloaded(Options options) {
-    return cluster(6, () -> new Swim(options)).seed(1)
-            .fault(new Fault.Slow(seconds(5), seconds(45), slow, seconds(3)));
-}
-var plain = Options.MEMBERLIST                     // all three off; explained below
-        .withHealth(1).withConfirmations(0, 1).withBuddy(false);
-accusations(overloaded(plain))                     // runs and draws it
-        .title("n" + slow + " is slow: plain SWIM")
-
-// %% [markdown]
-// Each lane is now an *accused* server. It turns amber when any other suspects it, and red when any considers it dead, even if only n0
-// does. Only n0 is slow, yet the *healthy* servers are accused. Their acks reach n0 too late, so it suspects them. Their refutations come
-// too late as well, so it declares them dead. For a database, acting on such a death can mean copying a server's data for nothing.
-//
-// Longer timeouts everywhere would help, but would delay the detection of every real crash. **Lifeguard**, as the three defences are
-// called, waits longer only when the accuser itself may be at fault.
-//
-// ### If no server answers you, doubt yourself
-//
-// How can n0 tell that it is the slow one? A helper that gets no ack from the target now replies with a **nack**, a negative
-// acknowledgement. If the target is dead, the prober receives three nacks. If it receives *nothing* from three different helpers, the
-// problem is probably its own.
-//
-// So each server keeps a score of its own ill health, from 0 to 7. The score rises by one for each missing nack, and whenever the server
-// must refute a suspicion. It falls by one with each successful probe. A probe gets *score + 1* seconds, so after three missing nacks, n0
-// waits 4 s instead of 1 s. That is still too short for its round trip of 6 s, but after a second failure it waits long enough.
-
-// %%
-var doubting = plain.withHealth(8);                // a probe may take up to 8 s
-accusations(overloaded(doubting)).title("n" + slow + " is slow, and doubts itself")
-
-// %% [markdown]
-// Most accusations are gone. But n0 finds out that it is slow only by failing a probe, and those first suspicions can still end in a
-// false death.
-//
-// ### If no server agrees with you, wait
-//
-// A crashed server fails every server's probes, while n0's victims fail only n0's. So the suspicion timeout starts long, and shrinks as
-// other servers **confirm** the suspicion with failed probes of their own. In Ann's cluster:
-//
-// | confirmations | 0 | 1 | 2 or more |
-// |---|---|---|---|
-// | suspicion timeout | 24 s | 11.4 s | 4 s, as in the runs above |
-//
-// A real crash soon collects two confirmations. A lone accuser waits 24 s, which is time enough for a slow refutation.
-//
-// The third defence is small: **if you suspect a server, tell it.** Every ping to a suspect carries the suspicion, so that it can refute
-// sooner. Here are all three together, which is memberlist's default.
-
-// %%
-var lifeguard = doubting
-        .withConfirmations(2, 6)       // 2 are enough; with none, wait 6 times longer
-        .withBuddy(true);              // tell the suspect
-accusations(overloaded(lifeguard)).title("n" + slow + " is slow: all of Lifeguard")
-
-// %% [markdown]
-// No healthy server is declared dead. Lifeguard does not save n0 itself, which really does miss its deadlines. It keeps one server's
-// trouble from spreading to the others.
-//
-// ## 4 · The database's own news
-//
-// Ann's servers now agree on who is there. They must also agree on the *schema*: which tables exist, and with which columns. Pilosa, a
-// real distributed database, let memberlist carry its schema, and Ann will do the same.
+// Ann's servers agree again on who is there. But her database kept working while the cable was out, and its *schema* may have changed on
+// either side: which tables exist, and with which columns. Pilosa, a real distributed database, let memberlist carry its schema, and Ann
+// does the same.
 //
 // An application gives the library a few methods to call, its **delegate**. In Java, we extend `Memberlist`. We call `spread` to start a
 // rumour, and the library calls `hear` wherever it arrives. To the library, our news is just bytes: it does not forward it, order it or
@@ -195,6 +139,8 @@ record Columns(int version, String names) {}
 
 class OneTable extends Memberlist<Object, Columns> {   // types of news and of state
     Columns table = new Columns(0, "no table");
+
+    OneTable() { super(Options.MEMBERLIST.withReconnect(seconds(30))); }   // as above
 
     @Override protected void hear(NodeId from, Object msg) {
         if (msg instanceof String names) {             // from a client
@@ -265,26 +211,22 @@ class MySchema extends SharedSchema {
 grade("32-schema", MySchema.class)
 
 // %% [markdown]
-// ### Two changes at the same moment
+// ### Both racks change the table
 //
-// Ann defines the table at n0, just as her colleague Bob defines it at n5.
+// Suppose that the cable is out for only 300 ms. In that time Ann defines the table in the left rack, and her colleague Bob defines it in
+// the right one. Both rumours are still going round when the cable comes back.
 
 // %%
-// One bar per server: states labels it with {fields}, and tone colours the labels
-distsys.see.StateTimeline schemas(Run<?> run) {
-    return run.timeline().rows("n0", "n1", "n2", "n3", "n4", "n5")
-            .states("{table.names} (version {table.version})")
-            .tone("good", "id, price").tone("work", "id, date").tone("wait", "no table")
-            .title("The table's columns on each server");
-}
-var rivals = cluster(6, OneTable::new).seed(1)
+var rivals = cluster(6, OneTable::new).seed(6)
+        .partition(ms(0), ms(300), 0, 1, 2, 6)         // the left rack, and Ann
         .client("Ann", c -> c.tell(c.node(0), "id, price"))
         .client("Bob", c -> c.tell(c.node(5), "id, date")).run(seconds(1));
 schemas(rivals)
 
 // %% [markdown]
-// The cluster has split again, this time over its data. Both definitions have version 1, so each server keeps the one that it heard first,
-// and takes the other for old news. More gossip would not help. The delegate must pick the same winner everywhere, in any order of arrival.
+// Both rumours cross the cable, and still the racks disagree. Both definitions have version 1, so each server keeps the one that it heard
+// first, and takes the other for old news. More gossip would not help. The delegate must pick the same winner everywhere, in any order of
+// arrival.
 
 // %% [markdown]
 // ### Stage 2: ties
@@ -296,11 +238,11 @@ schemas(rivals)
 grade("32-schema", MySchema.class)
 
 // %% [markdown]
-// ### A server forgets the news
+// ### One rack misses the news
 //
-// This time only Ann defines the table, but n5 restarts after the rumour has died out, and has forgotten it. A server that starts does a
-// push-pull straight away, to get the list of members. The delegate can add its own state to every push-pull: on both sides, the library
-// sends what `localState` returns, and hands the partner's state to `merge`.
+// Now the cable is out for the whole minute again, and only Ann defines the table, at 20 s. Her rumour has died out long before the right
+// rack could hear it. But the racks will reconnect by push-pull, and the delegate can add its own state to every push-pull: on both sides,
+// the library sends what `localState` returns, and hands the partner's state to `merge`.
 
 // %%
 class CatchingUp extends OneTable {
@@ -310,19 +252,23 @@ class CatchingUp extends OneTable {
         learn(remote);                             // RULE 2: merge the partner's state
     }
 }
-Run<?> restart() {
-    return cluster(6, CatchingUp::new).seed(1).crash(5, seconds(3), seconds(5))
-            .client("Ann", c -> c.tell(c.node(0), "id, price")).run(seconds(10));
+Run<?> missed() {
+    return cluster(6, CatchingUp::new).seed(1)
+            .partition(seconds(10), seconds(70), 3, 4, 5).client("Ann", c -> {
+                c.pause(seconds(20));
+                c.tell(c.node(0), "id, price");
+            }).run(seconds(130));
 }
 
 // %%
-ruleSwitch(2, () -> restart())
+ruleSwitch(2, () -> missed())
         .check("n5 has the table", run -> ((OneTable) run.node(5)).table.version() > 0)
-        .show(run -> schemas(run).rows("n0", "n5").between(seconds(1), seconds(10)))
+        .show(run -> schemas(run).rows("n0", "n5"))
 
 // %% [markdown]
-// Without rule 2, n5 is a live member that does not know Ann's table. With it, n5 catches up in one round trip. Note that `merge` goes
-// through `learn`: the partner also receives n5's empty state, and must not adopt it.
+// Without rule 2, n5 is back on every list, but never learns of Ann's table. With it, the exchange that reunites the lists also brings the
+// table. A server that restarts without its memory catches up in the same way. Note that `merge` goes through `learn`: the left rack also
+// receives the right rack's empty state, and must not adopt it.
 
 // %% [markdown]
 // ### Stage 3: push-pull
@@ -336,9 +282,9 @@ ruleSwitch(2, () -> restart())
 grade("32-schema", MySchema.class)
 
 // %% [markdown]
-// ## 5 · Who does what
+// ## 4 · Who does what
 //
-// 1. **memberlist probes** one member at a time. With Lifeguard, it waits longer if it seems slow itself, or is the only accuser.
+// 1. **memberlist probes** one member at a time, and declares a silent one dead.
 // 2. **memberlist spreads** each update, its own or the application's, a few times.
 // 3. **memberlist exchanges** whole states with a live member, at the start and then every 30 s.
 // 4. **Serf reconnects:** now and then it tries such an exchange with a dead member.
@@ -349,75 +295,74 @@ grade("32-schema", MySchema.class)
 // them all. (A death that comes by push-pull must first time out as a suspicion.) Rumours only make that faster.
 //
 // **What it costs.** Probes and rumours take a bounded number of small packets per server per second. A push-pull grows with the cluster
-// and the schema, so memberlist runs it less often above 32 members. And Lifeguard is slower to declare a real crash when no other server
-// can confirm it.
+// and the schema, so memberlist runs it less often above 32 members.
 //
 // **What our model omits.** The real library sends probes and rumours by UDP, whose small packets may be lost, and whole states over TCP
 // connections. Our servers use one transport for all messages, know each other from the start, and never delete an entry.
 //
 // ### “Dead” is still an opinion
 //
-// None of this makes the list *true*. Pilosa stopped answering queries when memberlist reported that a server had gone. But some queries
-// kept a server too busy to answer pings, and so [a working cluster refused to work](#When-Pilosa-trusted-the-list). The remedy was to
-// ask the server itself before acting.
+// None of this makes the list *true*. A server that is merely overloaded misses its pings, and also accuses healthy servers, whose acks it
+// handles too late. memberlist limits the damage with rules called [Lifeguard](#One-slow-server-accuses-the-rest): a server waits longer if
+// it seems slow itself, or is the only accuser.
 //
-// Nor is the list an agreement. Suppose that Ann lets the first live server on the list act as the primary. In our opening picture, both n0
-// and n3 would accept writes, and reconnecting later would not undo that. Use the list for decisions that may safely be wrong, such as
-// which server to ask next.
+// Nor is the list an agreement. Suppose that Ann lets the first live server on the list act as the primary. With the cable out, both n0 and
+// n3 would accept writes, and reconnecting later would not undo that. Use the list for decisions that may safely be wrong, such as which
+// server to ask next.
 
 // %% tags=["check"]
 {
-    var cut = split(Server::new);
-    assert cut.nodes().stream().allMatch(s -> s.listed() == 3) && attempts(cut) == 0 : attempts(cut);
+    var cut = split(Server::new, 60);
+    var reunited = split(Reconnecting::new, 60);
+    assert cut.nodes().stream().allMatch(s -> s.alive().size() == 3) && attempts(cut) == 0 : attempts(cut);
+    assert twoAnswers(cut).text().contains("two clusters") : "the opening";
+    for (int length : List.of(2, 5, 10, 20, 40, 60)) {      // every position of both knobs
+        assert racks(split(Server::new, length)).text().contains(length <= 10 ? "find each other" : "still considered dead") : length;
+        assert racks(split(Reconnecting::new, length)).text().contains("find each other") : length;
+    }
+    for (int length : List.of(10, 20)) {
+        var atRepair = cluster(6, Server::new).seed(1).partition(seconds(10), seconds(70), 0, 1, 2).run(seconds(10 + length));
+        assert atRepair.nodes().stream().anyMatch(s -> IntStream.range(0, 6).anyMatch(i -> s.status(NodeId.of(i)) == Status.SUSPECT))
+                == (length == 10) : "suspects are left after " + length;
+    }
     assert cut.node(0).alive().getFirst().index() == 0 && cut.node(3).alive().getFirst().index() == 3 : "two primaries";
-    assert reunited.nodes().stream().allMatch(s -> s.listed() == 6) : "reunited";
+    assert reunited.nodes().stream().allMatch(s -> s.alive().size() == 6 && s.incarnation() > 0) : "all refute, and are reunited";
     assert reunited.trace().ofKind(Kind.DELIVER).stream().filter(e -> e.time() > 70e9 && e.from().index() < 3 != e.to().index() < 3)
             .findFirst().orElseThrow().time() / 1_000_000_000 == 90 : "90 s";
-    var brief = cluster(6, Server::new).seed(1).partition(seconds(10), seconds(20), 0, 1, 2).withoutFields();
-    assert brief.run(seconds(70)).nodes().stream().allMatch(s -> s.listed() == 6) : "a short partition";
-    var refutations = new ArrayList<Integer>();
-    for (Options options : List.of(plain, doubting, lifeguard)) {
-        var run = overloaded(options).withoutFields()
-                .probe("healthy", ms(100), all -> all.stream()
-                        .filter(s -> s.alive().stream().filter(m -> m.index() > 0).count() < 5).count())
-                .probe("slow", ms(100), all -> all.get(1).status(NodeId.of(0)) == Status.DEAD ? 1 : 0).run(seconds(60));
-        assert Arrays.stream(run.series("healthy").values()).sum() > 0 == (options != lifeguard) : "false deaths " + refutations;
-        assert Arrays.stream(run.series("slow").values()).sum() > 0 : "n0 is declared dead";
-        refutations.add(run.nodes().stream().skip(1).mapToInt(s -> s.incarnation()).sum());
-    }
-    assert refutations.get(1) * 2 < refutations.get(0) : refutations;
-    var timeouts = IntStream.of(0, 1, 2).mapToObj(c -> Formulas.suspicionTimeout(c, 2, seconds(4), seconds(24)).toMillis()).toList();
-    assert timeouts.equals(List.of(24_000L, 11_381L, 4_000L)) && Formulas.retransmitLimit(4, 100) == 12 : timeouts;
-    assert Formulas.suspicionTimeout(4, 6, seconds(1)).equals(seconds(4)) : "min for 6 servers";
     assert Formulas.exchangeInterval(seconds(30), 100).equals(seconds(90)) : "push-pull with 100 servers";
     assert !((OneTable) rivals.node(0)).table.equals(((OneTable) rivals.node(5)).table) : "a tie";
-    assert ((OneTable) restart().node(5)).table.version() == 1 : "n5 catches up";
+    assert Stream.of("id, price", "id, date").allMatch(names -> rivals.trace().ofKind(Kind.DELIVER).stream()
+            .anyMatch(e -> e.from().index() < 6 && e.from().index() < 3 != e.to().index() < 3 && e.payload().contains(names))) : "both cross";
+    assert missed().nodesOf(OneTable.class).stream().allMatch(s -> s.table.version() == 1) : "the right rack catches up";
+    var restarted = cluster(6, CatchingUp::new).seed(1).crash(5, seconds(3), seconds(5))
+            .client("Ann", c -> c.tell(c.node(0), "id, price")).run(seconds(10));
+    assert ((OneTable) restarted.node(5)).table.version() == 1 : "so does a restarted server";
     assert outage(Trusting::new) > 30 && outage(Careful::new) == 0 : "Pilosa";
 }
 
 // %% tags=["check"] without="RULE 1"
-assert split(Reconnecting::new).node(0).listed() == 3 : "reunited";
+assert split(Reconnecting::new, 60).node(0).alive().size() == 3 : "reunited";
 
 // %% tags=["check"] without="RULE 2"
-assert ((OneTable) restart().node(5)).table.version() == 0 : "the table arrives without push-pull";
+assert missed().node(5) instanceof OneTable s && s.table.version() == 0 && s.alive().size() == 6 : "the table arrives without push-pull";
 
 // %% [markdown]
 // ## What to remember
 //
 // 1. **Keep calling the dead.** Otherwise a partition can outlive its cause, because anti-entropy repairs only servers that still talk.
-// 2. **The accuser may be the faulty one.** Missing nacks and missing confirmations are both reasons to wait longer.
+// 2. **Rumours are fast, but they die out.** What a server missed during a partition reaches it only by an exchange of whole states.
 // 3. **The library carries, and the application merges.** Rumours and push-pull converge only if every server picks the same winner.
 //
 // Test yourself:
 //
 // 1. A partition splits a memberlist cluster for only 10 s. Why do the halves reunite, even without Serf's calls to failed members?
-// 2. Six servers run memberlist with Lifeguard, and one is cut off from the rest. Which side declares the other dead first?
+// 2. During a partition, each side gives the same table a different version 2. Why does gossip alone not settle which one stays?
 // 3. An application shares its state through memberlist's push-pull, but never starts a rumour. What do its users notice?
 //
 // <details><summary>Answers</summary>
 //
 // 1. Some servers are still only suspects, and suspects are still probed. So the halves talk again, and the accused refute the claims.
-// 2. The five, who confirm each other's suspicion. The lone server gets neither nacks nor confirmations, so it waits far longer.
+// 2. Each server takes the other definition for old news. The application must break the tie in the same way everywhere, say by server id.
 // 3. Their changes still arrive everywhere, but only by push-pull, so they take tens of seconds instead of less than one.
 // </details>
 
@@ -465,6 +410,89 @@ assert ((OneTable) restart().node(5)).table.version() == 0 : "the table arrives 
 
 // %% [markdown]
 // ## Going further
+
+// %% [markdown]
+// ### One slow server accuses the rest
+//
+// A huge query overloads Ann's server n0 from 5 s to 45 s, so that every message to or from it takes 3 s longer. The other five servers
+// are fine. memberlist has three defences against this, which we first switch off.
+
+// %%
+int slow = 0;                                      // the slow server's number
+Cluster<Swim> overloaded(Options options) {
+    return cluster(6, () -> new Swim(options)).seed(1)
+            .fault(new Fault.Slow(seconds(5), seconds(45), slow, seconds(3)));
+}
+var plain = Options.MEMBERLIST                     // all three off; explained below
+        .withHealth(1).withConfirmations(0, 1).withBuddy(false);
+accusations(overloaded(plain))                     // runs and draws it
+        .title("n" + slow + " is slow: plain SWIM")
+
+// %% [markdown]
+// Each lane is an *accused* server. It turns amber when any other suspects it, and red when any considers it dead, even if only n0
+// does. Only n0 is slow, yet the *healthy* servers are accused. Their acks reach n0 too late, so it suspects them. Their refutations come
+// too late as well, so it declares them dead. For a database, acting on such a death can mean copying a server's data for nothing.
+//
+// Longer timeouts everywhere would help, but would delay the detection of every real crash. **Lifeguard**, as the three defences are
+// called, waits longer only when the accuser itself may be at fault.
+//
+// **If no server answers you, doubt yourself.**
+// How can n0 tell that it is the slow one? A helper that gets no ack from the target now replies with a **nack**, a negative
+// acknowledgement. If the target is dead, the prober receives three nacks. If it receives *nothing* from three different helpers, the
+// problem is probably its own.
+//
+// So each server keeps a score of its own ill health, from 0 to 7. The score rises by one for each missing nack, and whenever the server
+// must refute a suspicion. It falls by one with each successful probe. A probe gets *score + 1* seconds, so after three missing nacks, n0
+// waits 4 s instead of 1 s. That is still too short for its round trip of 6 s, but after a second failure it waits long enough.
+
+// %%
+var doubting = plain.withHealth(8);                // a probe may take up to 8 s
+accusations(overloaded(doubting)).title("n" + slow + " is slow, and doubts itself")
+
+// %% [markdown]
+// Most accusations are gone. But n0 finds out that it is slow only by failing a probe, and those first suspicions can still end in a
+// false death.
+//
+// **If no server agrees with you, wait.**
+// A crashed server fails every server's probes, while n0's victims fail only n0's. So the suspicion timeout starts long, and shrinks as
+// other servers **confirm** the suspicion with failed probes of their own. In Ann's cluster:
+//
+// | confirmations | 0 | 1 | 2 or more |
+// |---|---|---|---|
+// | suspicion timeout | 24 s | 11.4 s | 4 s, as in the runs above |
+//
+// A real crash soon collects two confirmations. A lone accuser waits 24 s, which is time enough for a slow refutation.
+//
+// The third defence is small: **if you suspect a server, tell it.** Every ping to a suspect carries the suspicion, so that it can refute
+// sooner. Here are all three together, which is memberlist's default.
+
+// %%
+var lifeguard = doubting
+        .withConfirmations(2, 6)       // 2 are enough; with none, wait 6 times longer
+        .withBuddy(true);              // tell the suspect
+accusations(overloaded(lifeguard)).title("n" + slow + " is slow: all of Lifeguard")
+
+// %% [markdown]
+// No healthy server is declared dead. Lifeguard does not save n0 itself, which really does miss its deadlines. It keeps one server's
+// trouble from spreading to the others.
+
+// %% tags=["check"]
+{
+    var refutations = new ArrayList<Integer>();
+    for (Options options : List.of(plain, doubting, lifeguard)) {
+        var run = overloaded(options).withoutFields()
+                .probe("healthy", ms(100), all -> all.stream()
+                        .filter(s -> s.alive().stream().filter(m -> m.index() > 0).count() < 5).count())
+                .probe("slow", ms(100), all -> all.get(1).status(NodeId.of(0)) == Status.DEAD ? 1 : 0).run(seconds(60));
+        assert Arrays.stream(run.series("healthy").values()).sum() > 0 == (options != lifeguard) : "false deaths " + refutations;
+        assert Arrays.stream(run.series("slow").values()).sum() > 0 : "n0 is declared dead";
+        refutations.add(run.nodes().stream().skip(1).mapToInt(s -> s.incarnation()).sum());
+    }
+    assert refutations.get(1) * 2 < refutations.get(0) : refutations;
+    var timeouts = IntStream.of(0, 1, 2).mapToObj(c -> Formulas.suspicionTimeout(c, 2, seconds(4), seconds(24)).toMillis()).toList();
+    assert timeouts.equals(List.of(24_000L, 11_381L, 4_000L)) && Formulas.retransmitLimit(4, 100) == 12 : timeouts;
+    assert Formulas.suspicionTimeout(4, 6, seconds(1)).equals(seconds(4)) : "min for 6 servers";
+}
 
 // %% [markdown]
 // ### The real library

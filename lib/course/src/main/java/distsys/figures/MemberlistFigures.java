@@ -3,9 +3,11 @@ package distsys.figures;
 import static distsys.Lab.cluster;
 import static distsys.Lab.ms;
 import static distsys.Lab.seconds;
+import static distsys.Lab.sketch;
 
 import distsys.Cluster;
 import distsys.Run;
+import distsys.Sketch;
 import distsys.algo.raft.Raft;
 import distsys.algo.raft.RaftClient;
 import distsys.algo.swim.Memberlist;
@@ -14,13 +16,14 @@ import distsys.algo.swim.Swim;
 import distsys.model.Client;
 import distsys.model.NodeId;
 import distsys.run.Fault;
-import distsys.see.Shown;
+import distsys.see.Beliefs;
 import distsys.see.StateTimeline;
 import distsys.trace.History;
 import distsys.trace.Kind;
 import distsys.trace.Operation;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The pictures of "memberlist and Serf". */
@@ -28,44 +31,46 @@ public final class MemberlistFigures {
 
     private MemberlistFigures() {}
 
-    /** Runs memberlist with the default settings, and counts the members on its list. */
+    /** Runs memberlist with the default settings. */
     public static class Server extends Swim {
-
-        @SuppressWarnings("this-escape") // a node knows the members from its construction on
-        private int listed = members().size();
 
         /** A server that considers all members alive. */
         public Server() {
             super(Options.MEMBERLIST);
         }
-
-        /** How many members it considers alive. */
-        public int listed() {
-            return listed;
-        }
-
-        @Override protected void left(NodeId who) {
-            listed = alive().size();
-        }
-
-        @Override protected void joined(NodeId who) {
-            listed = alive().size();
-        }
     }
 
-    /** Six servers in two racks, whose cable is out from 10 s to 70 s. */
-    public static Run<Server> split(Supplier<Server> server) {
-        return cluster(6, server).seed(1).partition(seconds(10), seconds(70), 0, 1, 2)
+    /** Six servers in two racks, whose cable is out from 10 s on, for so many seconds. */
+    public static Run<Server> split(Supplier<Server> server, int length) {
+        return cluster(6, server).seed(1).partition(seconds(10), seconds(10 + length), 0, 1, 2)
                 .run(seconds(130));
     }
 
-    /** How many members each of the six considers alive. */
-    public static Shown lists(Run<Server> run) {
-        return run.timeline().states("{listed}")
-                .tone("good", "6").tone("wait", "5", "4").tone("harm", "3")
-                .title("At the end, n0 considers " + run.node(0).listed + " of the 6 servers alive")
-                .subtitle("how many members each server considers alive; "
-                        + "all six are running the whole time");
+    private static String aliveAt(Run<Server> run, int server) {
+        return run.node(server).alive().stream().map(NodeId::name)
+                .collect(Collectors.joining(", ", "alive: ", ""));
+    }
+
+    /** What one server of each rack tells Ann at the end of the run. */
+    public static Sketch twoAnswers(Run<Server> run) {
+        boolean isSplit = !aliveAt(run, 0).equals(aliveAt(run, 3));
+        var drawing = sketch(isSplit ? "The cable is back, but Ann has two clusters"
+                        : "The cable is back, and Ann has one cluster", "n0", "Ann", "n3")
+                .subtitle("a minute after the repair, she asks both racks which servers are alive")
+                .icon("Ann", "person").role("n0", "left rack").role("n3", "right rack")
+                .arrow("n0", "Ann", aliveAt(run, 0), "n0 lists those that it considers alive.")
+                .arrow("n3", "Ann", aliveAt(run, 3), "n3 does the same.");
+        return isSplit ? drawing.violation("Ann", "All six are running") : drawing;
+    }
+
+    /** Who suspects whom in a run of {@link #split}, with the outcome as its title. */
+    public static Beliefs racks(Run<Server> run) {
+        boolean isWhole = run.nodes().stream().allMatch(server -> server.alive().size() == 6);
+        return run.beliefs()
+                .title(isWhole ? "The cable is back, and the racks find each other again"
+                        : "The cable is back, but healthy servers are still considered dead")
+                .subtitle("All six keep running. A server that does not answer is suspected, and "
+                        + "then declared dead. The top slider sets how long the cable is out.");
     }
 
     /** The messages that are sent from one rack to the other once the cable is back. */
@@ -81,6 +86,14 @@ public final class MemberlistFigures {
         System.out.println(attempts + " messages are sent from one half to the other after 70 s.");
         return attempts == 0 ? "no server contacts one that it considers dead"
                 : "they do, after some minutes";
+    }
+
+    /** The columns and the version in each server's field table. */
+    public static StateTimeline schemas(Run<?> run) {
+        return run.timeline().rows("n0", "n1", "n2", "n3", "n4", "n5")
+                .states("{table.names} (version {table.version})")
+                .tone("good", "id, price").tone("work", "id, date").tone("wait", "no table")
+                .title("The table's columns on each server");
     }
 
     /** Runs six servers, and draws the worst that any believes about each of n1 to n5. */
