@@ -11,6 +11,7 @@
 // %% tags=["setup"]
 import static distsys.Lab.*;
 import static distsys.figures.ElectionFigures.*;
+import static distsys.figures.ElectionGroups.*;
 import distsys.algo.raft.*;
 import distsys.run.Fault;
 import distsys.run.explore.*;
@@ -164,16 +165,16 @@ grade("44-vote", MyVote.class)
 // %% [markdown]
 // ### Why a term cannot have two leaders
 //
-// Suppose that n0 and n4 both won term 7. Each needed three votes, which makes six, but there are only five voters. So some server must
-// have voted twice:
-//
-// | voter | n0 | n1 | n2 | n3 | n4 |
-// |---|---|---|---|---|---|
-// | a majority for n0 | ● | ● | ● | | |
-// | a majority for n4 | | | **would be its second vote** | ● | ● |
-//
-// Step 3 forbids that second vote, and not even a crash makes n2 forget the first, because it is on disk. The same argument works for a
-// cluster of any size, since any two majorities overlap. So a term has at most one leader, a guarantee that is called **election safety**.
+// Suppose that n0 and n4 time out together, and both stand in term 1. You are the network, and decide which voters hear from each of them.
+// Try to make both win. Then switch off step 3's rule, one vote per term, and try again.
+
+// %% jupyter={"source_hidden": true}
+// Drawing: two candidates compete for three voters
+twoCandidates()
+
+// %% [markdown]
+// With the rule on, it cannot be done. Any two majorities overlap, in a cluster of any size, and a server in both would have to vote twice.
+// Not even a crash makes it forget its first vote, which is on disk. So a term has at most one leader, which is called **election safety**.
 // Notice that we never mentioned time, so no slow message and no wrong clock can break it.
 
 // %% [markdown]
@@ -247,7 +248,7 @@ abstract class ServerBase extends Node<Object> {
 // %% [markdown]
 // Now for the behaviour. Before `receive` looks at what a message says, it compares the terms. The last four methods are steps 2 to 5 of
 // the election; in them, `size()` is the number of servers, and `broadcast` sends a message to all the others. Five lines are marked
-// `RULE`, and in section 4 you will see what happens without each of them.
+// `RULE`; rule 3 is the one that you switched off in the picture.
 
 // %%
 class Server extends ServerBase {
@@ -365,28 +366,10 @@ distsys.levels.Levels.named("unsaved-vote")
 // Let two servers time out. The third votes for one of them, crashes and forgets that vote, and then votes for the other.
 // </details>
 //
-// Overlapping majorities help only if the server that they share remembers its vote. That is why the term and the vote must be on disk
-// *before* the reply leaves. The role need not be saved, since it is always safe to restart as a follower.
+// A server that forgets its vote is as bad as one that may vote twice, like n2 in our picture. That is why the term and the vote must be on
+// disk *before* the reply leaves. The role need not be saved, since it is always safe to restart as a follower.
 //
-// The model checker can do the same for any rule. Here it searches without rule 3, one vote per term, and then with it.
-
-// %%
-var switched = ruleSwitch(3, () -> search(() -> new Server(150, 300)))
-        .show(found -> votesIn(found));
-switched
-
-// %% [markdown]
-// Compare the two winners' votes: n0 is in both lists, because it voted for itself and then for n2. *Try it:* choose another rule, guess
-// what will go wrong, and run the cell. Removing one of the five seems to do no harm. Is that rule unnecessary?
-//
-// <details><summary>What goes wrong without each rule</summary>
-//
-// 1. Nothing, until you allow `timeouts(3)`. Then a late vote from term 1 counts in term 2. A search proves nothing beyond its limits.
-// 2. The leader of term 1 adopts term 2 and keeps leading, while another server wins that term.
-// 3. A server votes for two candidates in one term, and both win.
-// 4. A voter restarts and votes again.
-// 5. Every candidate elects itself.
-// </details>
+// The other rules are needed too, and the model checker can [show you why](#Is-every-rule-needed?).
 
 // %% [markdown]
 // ## 5 · Not every server may win
@@ -434,12 +417,6 @@ lastElection(blind)
 //
 // Replay the election with this rule. Ann's write is committed, so a majority holds it, namely n1 and n2. A winner needs a majority too, so
 // n0 needs one of those two, and both refuse.
-//
-// | with the restriction | n0 | n1 | n2 |
-// |---|---|---|---|
-// | log | empty | `x = 1` | `x = 1` |
-// | votes for n0? | yes | **no** | **no** |
-// | votes for n1? | yes | yes | yes |
 //
 // Overlapping majorities have saved us again. Every majority of voters includes a server that holds the committed entry, and that server
 // refuses a candidate whose log is behind its own. So every later leader has every committed entry, which is called **leader
@@ -548,6 +525,29 @@ grade("44-vote", MyVote.class)
 
 // %% [markdown]
 // ## Going further
+
+// %% [markdown]
+// ### Is every rule needed?
+//
+// Here the model checker of section 4 searches without rule 3, one vote per term, and then with it.
+
+// %%
+var switched = ruleSwitch(3, () -> search(() -> new Server(150, 300)))
+        .show(found -> votesIn(found));
+switched
+
+// %% [markdown]
+// Compare the two winners' votes: n0 is in both lists, because it voted for itself and then for n2. *Try it:* choose another rule, guess
+// what will go wrong, and run the cell. Removing one of the five seems to do no harm. Is that rule unnecessary?
+//
+// <details><summary>What goes wrong without each rule</summary>
+//
+// 1. Nothing, until you allow `timeouts(3)`. Then a late vote from term 1 counts in term 2. A search proves nothing beyond its limits.
+// 2. The leader of term 1 adopts term 2 and keeps leading, while another server wins that term.
+// 3. A server votes for two candidates in one term, and both win.
+// 4. A voter restarts and votes again.
+// 5. Every candidate elects itself.
+// </details>
 
 // %% [markdown]
 // ### The leader crashes
@@ -901,6 +901,26 @@ knob("message delay (ms)", 1, 10,
     }).count();
     long silent = shutOut.applyAsLong(WithoutRule7::new), answering = shutOut.applyAsLong(PreVoter::new);
     assert silent > 0 && answering == 0 : silent + " and " + answering;
+}
+
+// %% tags=["check"]
+{   // The picture: only the switch allows two leaders, and the lesson's Server gives the same result in every state.
+    class Eager extends Server {
+        final boolean votesOnce;
+        Eager(boolean votesOnce) { super(150, 300); this.votesOnce = votesOnce; }
+        @Override protected void start() { super.start(); if (id().index() % 4 == 0) startElection(); }
+        @Override void grantVote(NodeId candidate) { if (!votesOnce) votedFor = null; super.grantVote(candidate); }
+    }
+    var shown = twoCandidates().states();
+    var ours = twoCandidates(Eager::new).states();
+    assert shown.caption(shown.start()).text().matches(".*One leader: n0.* n2 has already voted.*") : shown.caption(shown.start());
+    int switchedOff = shown.controls(shown.start()).getFirst().targets().getLast();
+    assert shown.caption(switchedOff).text().matches(".*Two leaders.* n2 has voted twice.*") : shown.caption(switchedOff);
+    for (int state = 0; state < 128; state++) {
+        boolean isRuleOn = shown.controls(state).getFirst().value() == 0;
+        assert !(isRuleOn && shown.caption(state).text().contains("Two leaders")) : state;
+        assert shown.caption(state).equals(ours.caption(state)) && shown.description(state).equals(ours.description(state)) : state;
+    }
 }
 
 // %% tags=["check"] without="RULE 1"
