@@ -160,8 +160,8 @@ public record GeneralsBoard<G extends Node<?>>(Function<G, Map<NodeId, Order>> v
     private void describeLieutenant(G lieutenant, NodeCard card, int n) {
         switch (decisionOf.apply(lieutenant)) {
             case null -> card.status("loyal", "gray");
-            case ATTACK -> card.status("attacks", "orange");
-            case RETREAT -> card.status("retreats", "blue");
+            case ATTACK -> card.status("attacking", "orange");
+            case RETREAT -> card.status("retreating", "blue");
         }
         for (int i = 1; i < n; i++) {
             boolean isOwn = card.name().equals("L" + i);
