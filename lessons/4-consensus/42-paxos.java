@@ -10,6 +10,7 @@
 import static distsys.Lab.*;
 import static distsys.figures.PaxosFigures.*;
 import distsys.algo.paxos.*;
+import distsys.figures.PaxosWhiteboard;
 import distsys.run.explore.State;
 
 lesson("42-paxos", "0.1")
@@ -29,40 +30,39 @@ twoWinners()
 // |---|---|
 // | **Time** | @reading · exercise 45–90 min · the assigned reading 45 min |
 // | **Needs** | [40](40-consensus-and-flp.ipynb): consensus, and why it cannot always terminate |
-// | **Goals** | derive Paxos, and prove that a chosen value stays chosen; explain which failure each rule prevents; build a log from single choices, and explain how a leader speeds it up |
+// | **Goals** | derive Paxos, and prove that a chosen value stays chosen; explain which failure each rule prevents, and why progress needs a leader |
 // | **Assumptions** | *network:* messages are lost, delayed or duplicated · *processes:* crash, and come back with their disk · *timing:* none for safety |
 
 // %% [markdown]
 // ## 1 · A majority is not enough
 //
-// The problem is *consensus* ([lesson 40](40-consensus-and-flp.ipynb)): servers must choose one of several values. There are three roles,
-// and a real server usually plays all of them. **Proposers** suggest values, **acceptors** vote on them, and **learners** find out the
-// result. We demand *safety* ([lesson 14](../1-the-problem/14-failure-modes.ipynb)): only a proposed value is chosen, at most one value is
-// chosen, and no learner announces a value that has not been chosen. Messages may be lost, duplicated or delayed for any length of time,
-// and servers may crash and restart, but no server lies and no message is corrupted.
+// The problem is *consensus* ([lesson 40](40-consensus-and-flp.ipynb)): servers must choose one of the proposed values, and never a second.
+// **Proposers** suggest values and **acceptors** vote on them; a real server usually plays both roles. Messages may be lost, duplicated or
+// delayed, and servers may crash and restart, but no server lies.
 //
-// A single acceptor could just take the first value it receives, but its crash would stop everything. So we use three, A, B and C, and let
-// a **majority** decide: more than half of all acceptors. This is the usual kind of *quorum*
-// ([lesson 14](../1-the-problem/14-failure-modes.ipynb)). Any two majorities have an acceptor in common, and a majority can still answer
-// when a minority has crashed.
+// A single acceptor could just take the first value it receives, but its crash would stop everything. So we use three, and let a
+// **majority** decide. Any two majorities have an acceptor in common, and a majority can still answer when a minority has crashed.
 //
-// Proposer P wants tea, Q wants coffee and R wants juice. Each try has a unique number, its **ballot** (or *proposal number*): P uses 1,
-// Q uses 2 and R uses 3. A **proposal** is a ballot with one value, written `1: tea`, and an acceptor's **vote** is the last proposal
-// that it accepted. A value is **chosen** as soon as a majority has accepted it in the same ballot, whether or not any server knows that.
+// Each try has a unique number, its **ballot**: P uses 1, and Q uses 2. A **proposal** is a ballot with one value, written `1: tea`, and an
+// acceptor's **vote** is the last proposal that it accepted. A value is **chosen** as soon as a majority has accepted it in the same
+// ballot, whether or not any server knows that.
 //
-// **Attempt 1: accept every proposal.** We play the network by hand, on a `Whiteboard` whose rules we fill in. `accept("P", "A B")` means
-// that P's request to accept its proposal reaches A and B, but not C. Here is the opening run again, step by step.
+// The opening picture was **attempt 1: accept every proposal.** The majorities do overlap, in B, but B said yes to both. Nor can coffee
+// simply replace tea, because P may already have placed the order.
+//
+// ### Attempt 2: accept only the first proposal
+//
+// What if an acceptor votes only once? We play the network by hand: `accept("P", "A")` means that P's proposal reaches only A. A third
+// proposer, R, wants juice.
 
 // %%
-class AcceptAll extends Whiteboard {
-    public boolean accepts(Voter acceptor, int ballot) { return true; }
-}
-var attempt1 = new AcceptAll().accept("P", "A B").accept("Q", "B C");
-attempt1
+var attempt2 = whiteboard().votingOnce()
+        .accept("P", "A").accept("Q", "B").accept("R", "C").accept("P", "B");
+attempt2
 
 // %% [markdown]
-// The majorities do overlap, in B, but B said yes to both. Nor can we say that coffee simply replaces tea: P may already have told a client
-// that the answer is tea. Before we repair this, guess how the finished protocol behaves.
+// This is safe, but stuck forever: every vote is spent and no value has a majority. So acceptors must be able to accept again. Guess how
+// the finished protocol deals with that.
 
 // %%
 var question = "A server has won a majority for its value. "
@@ -74,72 +74,110 @@ predict(question, "", "its own value, if it is quick",
 // %% [markdown]
 // ## 2 · How it works
 //
-// ### Attempt 2: accept only the first proposal
-//
-// An acceptor has to accept the first proposal that it gets, since there may never be another. What if it then refuses all others?
-
-// %%
-class FirstOnly extends Whiteboard {
-    public boolean accepts(Voter acceptor, int ballot) { return acceptor.vote == null; }
-}
-var attempt2 = new FirstOnly().accept("P", "A").accept("Q", "B").accept("R", "C")
-        .accept("P", "B C");                              // P's other copies arrive
-attempt2
-
-// %% [markdown]
-// This is safe, but stuck forever: every vote is spent and no value has a majority. Even two values can do that, if A takes tea, B takes
-// coffee and C crashes. So acceptors must be able to accept again, and then several *proposals* may win a majority. That is harmless if
-// they all have the same *value*. This gives us our goal:
-//
-// > **If a value is ever chosen in some ballot, every proposal with a higher ballot has that value.**
-//
-// The acceptors cannot enforce this. If A and B chose tea while C heard nothing, C has no reason to refuse coffee. So the duty falls on
-// the proposers: they must not even propose another value.
-//
 // ### Attempt 3: ask first
 //
-// Before proposing, a proposer sends `Prepare` to ask the acceptors for their votes. It cannot wait for all of them, as one may have
-// crashed. But it can **wait for a majority (rule 1)**, which includes a member of any majority that has chosen a value. If it hears of a
-// vote, that value *may* have been chosen, so it must **adopt the reported value in place of its own (rule 2)**.
+// If A and B chose tea while C heard nothing, C has no reason to refuse coffee. So the duty falls on the proposers. Before proposing, a
+// proposer sends `Prepare` to ask the acceptors for their votes. It cannot wait for all of them, as one may have crashed. But it can **wait
+// for a majority (rule 1)**, which includes a member of any majority that has chosen a value. If it hears of a vote, that value *may* have
+// been chosen, so it must **adopt the reported value in place of its own (rule 2)**. Then it sends its proposal in an `Accept`.
+//
+// Is asking enough? On this board, you deliver the messages. The acceptors call their reply a *promise*, but so far it binds them to
+// nothing. First deliver P's tea to two acceptors, then let Q ask, and watch what Q proposes. Then press **Reset**, and try to get both
+// drinks chosen.
 
-// %%
-class AskFirst extends AcceptAll {
-    public String pick(String own, List<Proposal> votes) {    // the last one heard of
-        return votes.isEmpty() ? own : votes.getLast().value();
+// %% tags=["recorded"]
+// Level: Tea and coffee
+class Rival extends Proposer {
+    Rival(int ballot) { super(0); this.ballot = ballot; }
+    @Override protected void start() { value = drink(ballot); tellAcceptors(new Prepare(ballot)); }
+    @Override int majority() { return 2; }
+    @Override void tellAcceptors(Object message) { for (NodeId acceptor : members().subList(1, 4)) send(acceptor, message); }
+}
+class Unbound extends Acceptor {
+    @Override void onAccept(NodeId from, Accept request) {
+        Proposal p = request.proposal();
+        vote = p;
+        history.add(p);
     }
 }
-var attempt3 = new AskFirst().prepare("P", "A B").prepare("Q", "B C")
-        .accept("Q", "B C").accept("P", "A B");
-attempt3
+class Bound extends Acceptor {
+    @Override void onAccept(NodeId from, Accept request) {
+        Proposal p = request.proposal();
+        if (p.ballot() < promised) return; // keep the promise
+        vote = p;
+        history.add(p);
+    }
+}
+Exploration<Node<?>> office(Supplier<Acceptor> acceptor) {
+    return explore(1, () -> new Rival(1)).with(3, acceptor).with(1, () -> new Rival(2)).names("P", "A", "B", "C", "Q")
+            .always("at most one value is chosen", s -> chosenValues(s.nodes()).size() <= 1);
+}
+String colourOf(String drink) { return drink.equals("tea") ? "blue" : "violet"; }
+String teaProposed = "P>A Prepare(1); P>B Prepare(1); lose P>C Prepare(1); A>P Promise(1,null); B>P Promise(1,null)";
+var teaAndCoffee = office(Unbound::new).play().original(office(Bound::new)).after(teaProposed).named("tea-and-coffee", "Tea and coffee")
+        .story("P has asked A and B, heard of no vote, and proposed tea. Now Q is asking. After two replies it will propose a value that "
+                + "they report, or else coffee. A drink is chosen once two acceptors have accepted it. One rule is missing: acceptors "
+                + "promise to refuse lower ballots, but accept them anyway.")
+        .goal("Can you get both tea and coffee chosen?").smallPrint("Replies to Accept are left out.").code("onPrepare", "onAccept")
+        .nudge("Q adopts tea only if it hears of a vote. What if Q asks while the tea is still on its way?")
+        .reasons("Any two majorities share an acceptor.", "Q adopts any vote that it hears of.", "Ballot 2 is higher than ballot 1.")
+        .moral("Q's replies were true when they were sent. But then an acceptor that had promised ballot 2 accepted tea in ballot 1. "
+                + "Asking reveals only the past; a promise that is kept also settles the future.")
+        .cards((node, card) -> {
+            if (node instanceof Acceptor a) {
+                card.status(a.vote == null ? "no vote" : a.vote.value(), a.vote == null ? "gray" : colourOf(a.vote.value()))
+                        .row("promised", a.promised == 0 ? null : a.promised).row("accepted", a.history);
+            }
+            if (node instanceof Proposer p) {
+                card.status(p.proposed ? p.value + "?" : "asks", p.proposed ? colourOf(p.value) : "gray")
+                        .row("ballot", p.ballot).row("wants", drink(p.ballot)).row("heard of", p.highest);
+            }
+        })
+        .label(Agent.Prepare.class, "gray", m -> "prepare " + m.ballot())
+        .label(Agent.Promise.class, "gray", m -> m.vote() == null ? "promise " + m.ballot() + " | no vote" : null)
+        .label(Agent.Promise.class, "blue", m -> m.vote().value().equals("tea") ? "promise " + m.ballot() + " | voted tea" : null)
+        .label(Agent.Promise.class, "violet", m -> "promise " + m.ballot() + " | voted coffee")
+        .label(Agent.Accept.class, "blue", m -> m.proposal().value().equals("tea") ? m.proposal() + "?" : null)
+        .label(Agent.Accept.class, "violet", m -> m.proposal() + "?");
+assert teaAndCoffee.solution().split("; ").length == 8 : teaAndCoffee.solution();
+assert chosenValues(teaAndCoffee.replay(teaAndCoffee.solution()).nodes()).equals(Set.of("tea", "coffee"));
+String teaChosen = Arrays.stream(teaAndCoffee.solution().split("; ")).filter(move -> move.startsWith("P>"))
+        .collect(Collectors.joining("; ", teaProposed + "; ", ""));
+assert office(Unbound::new).play().after(teaChosen).solution().isEmpty() : "once tea is chosen, Q proposes tea";
+teaAndCoffee
 
 // %% [markdown]
-// Q's information was true when it asked, but P's proposal was still to come. Asking reveals only the past, and Q also needs to know what
-// lower ballots will achieve in the future. It cannot predict that, but it can prevent it.
+// When Q asks after tea has been chosen, one of any two replies reports it. That settles your guess.
+
+// %% jupyter={"source_hidden": true}
+// The answer to the prediction
+reveal(question, whiteboard(1, 2).prepare("P", "A B").accept("P", "A B")
+        .prepare("Q", "B C").accept("Q", "B C").chosen().contains("coffee")
+        ? "its own value, if it is quick" : "only the value that was chosen")
+
+// %% [markdown]
+// ### Attempt 4: keep a promise
 //
-// ### Attempt 4: ask for a promise
-//
-// An acceptor that answers `Prepare` now also **promises never to accept a lower ballot (rule 3)**. This is why ballots are ordered: in any
-// race, all acceptors agree on which proposer must give way. A lower ballot needs a vote from at least one member of the
-// majority that promised. Either that member has voted already, and reports a vote, or it never will. In the run above, B would refuse P's
-// late tea, and only coffee would be chosen.
-//
-// Two ballots are now safe. Let's add a third, whose proposer hears of two different votes.
+// You can win the board by letting Q ask while P's tea is still in flight. Q would need to know what lower ballots will achieve in the
+// future. It cannot predict that, but it can prevent it: an acceptor that answers `Prepare` **promises never to accept a lower ballot
+// (rule 3)**. After a win, press **Try it with the rule** to replay your moves. Here is one such race, with rules 1 to 3.
 
 // %%
-class Promising extends AskFirst {
-    public void prepared(Voter acceptor, int ballot) { acceptor.promised = ballot; }
-    public boolean accepts(Voter acceptor, int ballot) {
-        if (ballot < acceptor.promised) return false;
-        acceptor.promised = ballot;
-        return true;
-    }
-}
-Whiteboard threeBallots(Whiteboard rules) {
-    return rules.prepare("P", "A B").accept("P", "A")
+var race = whiteboard(1, 2, 3).prepare("P", "A B").prepare("Q", "B C")
+        .accept("P", "A B").accept("Q", "B C");
+race
+
+// %% [markdown]
+// Tea needs a vote from at least one member of the majority that promised Q. Either that member has voted already, and reports it, or it
+// never will. Two ballots are now safe, so let's add a third.
+
+// %%
+PaxosWhiteboard threeBallots(int... rules) {
+    return whiteboard(rules).prepare("P", "A B").accept("P", "A")
             .prepare("Q", "B C").accept("Q", "B C")
             .prepare("R", "B A").accept("R", "A B");
 }
-threeBallots(new Promising())
+threeBallots(1, 2, 3)
 
 // %% [markdown]
 // R hears of one vote for coffee and one for tea, so counting votes does not help. It cannot see C, and picks the wrong one.
@@ -151,23 +189,15 @@ threeBallots(new Promising())
 // into account. So **among the reported votes, adopt the one with the highest ballot (rule 4)**.
 
 // %%
-class Highest extends Promising {
-    public String pick(String own, List<Proposal> votes) {
-        return votes.stream().max(Comparator.comparing(Proposal::ballot))
-                .map(Proposal::value).orElse(own);
-    }
-}
-threeBallots(new Highest())
+threeBallots(1, 2, 3, 4)
 
 // %% [markdown]
-// One detail remains, and `Promising` already has it. A request to accept may reach an acceptor that missed the `Prepare`. It may accept,
-// but must not let a late, lower ballot overwrite that vote, or the next proposer might never learn about it.
-// So **accepting a ballot also counts as promising it (rule 5)**.
+// One detail remains. An `Accept` may reach an acceptor that missed the `Prepare`. It may accept, but must not let a late, lower ballot
+// overwrite that vote, or the next proposer might never hear of it. So **accepting a ballot also counts as promising it (rule 5)**.
 //
-// ### The whole protocol
+// ## 3 · The whole protocol
 //
-// That is Paxos for one value, or *single-decree* Paxos. An acceptor remembers just two things: the highest ballot it has promised, and its
-// vote. A ballot has two phases, each one round trip:
+// That is Paxos. An acceptor remembers just two things: the highest ballot it has promised, and its vote. A ballot has two phases:
 //
 // 1. **Phase 1.** The proposer picks a new ballot *n* and sends `Prepare(n)` to the acceptors.
 // 2. An acceptor that has not promised a higher ballot promises *n*, and replies `Promise` with its vote, if it has one.
@@ -177,7 +207,7 @@ threeBallots(new Highest())
 // 5. When a majority has accepted ballot *n*, its value is chosen. This need not be the majority that promised in phase 1. The proposer
 //    *learns* of the choice when their replies arrive.
 //
-// Here are the same steps as nodes that exchange messages. An acceptor refuses by staying silent.
+// Here are the same steps as nodes. An acceptor refuses by staying silent.
 
 // %%
 abstract class Agent extends Node<Object> {
@@ -195,17 +225,21 @@ class Acceptor extends Agent {
     List<Proposal> history = new ArrayList<>();      // only for our checks
 
     @Override protected void receive(NodeId from, Object message) {
-        if (message instanceof Prepare(int ballot) && ballot >= promised) {
-            promised = ballot;
-            send(from, new Promise(ballot, vote));
-        }
-        if (message instanceof Accept(Proposal p)) {
-            if (p.ballot() < promised) return;       // RULE 3: keep the promise
-            promised = p.ballot();                   // RULE 5: to accept is to promise
-            vote = p;
-            history.add(p);
-            send(from, new Accepted(p.ballot()));
-        }
+        if (message instanceof Prepare request) onPrepare(from, request);
+        if (message instanceof Accept request) onAccept(from, request);
+    }
+    void onPrepare(NodeId from, Prepare request) {
+        if (request.ballot() < promised) return;
+        promised = request.ballot();
+        send(from, new Promise(promised, vote));
+    }
+    void onAccept(NodeId from, Accept request) {
+        Proposal p = request.proposal();
+        if (p.ballot() < promised) return;           // RULE 3: keep the promise
+        promised = p.ballot();                       // RULE 5: to accept is to promise
+        vote = p;
+        history.add(p);
+        send(from, new Accepted(p.ballot()));
     }
 }
 
@@ -259,14 +293,7 @@ Cluster<Node<?>> paxos(int acceptors, int proposers, Supplier<Proposer> proposer
             .names(letters(acceptors, proposers)).latency(constant(ms(5)));
 }
 var calm = paxos(3, 1, () -> new Proposer(0)).run();
-cards(calm.view()).tiers("Acceptor").title("The two phases of Paxos").diagram()
-    .note("Prepare", "Phase 1: the proposer announces its ballot.")
-    .note("Promise", "Acceptors promise to refuse lower ballots, and report votes.")
-    .note("Accept", "Phase 2: it proposes the highest vote's value, or else its own.")
-    .note("Accepted", "Acceptors vote. A majority of votes chooses the value.")
-
-// %% [markdown]
-// Follow the numbers: four messages per acceptor make the two round trips. Acceptors never talk to each other.
+twoPhases(calm)
 
 // %% [markdown]
 // ### Your turn: one value, chosen once
@@ -356,11 +383,11 @@ class MyPaxos extends Member {
 grade("42-paxos", MyPaxos.class)
 
 // %% [markdown]
-// ### Why a chosen value stays chosen
+// ## 4 · Why a chosen value stays chosen
 //
 // A few runs are no proof, so here is one. Suppose that a majority accepts value *v* in ballot *m*. We show that every proposal with a
 // higher ballot *n* also has value *v*. We take the ballots in increasing order (a proof by *induction*), so when we reach *n*, we may
-// assume that all proposals between *m* and *n* have value *v*. For the first ballot after *m*, there is nothing to assume.
+// assume that all proposals between *m* and *n* have value *v*.
 //
 // 1. The proposer of *n* had promises from a majority (rule 1). Two majorities overlap, so some acceptor X both accepted *m* and
 //    promised *n*.
@@ -372,51 +399,8 @@ grade("42-paxos", MyPaxos.class)
 //    assumption applies.
 // 6. The proposer of *n* adopts the value of ballot *k* (rules 2 and 4). So it proposes *v*.
 //
-// If two ballots both win a majority, the higher one therefore has the value of the lower one: **at most one value is chosen**. Step 5
-// shows why only the *highest* vote will do: another report may come from a ballot below *m*, and have any value.
-//
-// The proof never mentions time, and does not need any message to arrive. So delays, losses and a proposer that gives up halfway cannot
-// break safety. And since values are only ever copied from proposal to proposal, the chosen one is some proposer's own.
-//
-// ## 3 · The five rules, and what breaks without them
-//
-// | rule | who | what it says |
-// |---|---|---|
-// | 1 | proposer | propose only after a majority has promised your ballot |
-// | 2 | proposer | if a promise reports a vote, propose a reported value instead of your own |
-// | 3 | acceptor | refuse every ballot below the one you have promised |
-// | 4 | proposer | of the reported votes, take the one with the highest ballot |
-// | 5 | acceptor | when you accept a ballot, promise it too |
-//
-// Let's take rule 3 out of `Acceptor`, and delay P's `Accept` until Q has finished. All three acceptors do the same, so we draw only B.
-// To judge the run, `chosenValues` collects the values that a majority has accepted in one ballot.
-
-// %%
-Set<String> chosenValues(List<? extends Node<?>> nodes) {
-    var accepted = new ArrayList<Proposal>();
-    int acceptors = 0;
-    for (var node : nodes) {
-        if (node instanceof Acceptor a) { acceptors++; accepted.addAll(a.history); }
-    }
-    var values = new TreeSet<String>();
-    for (Proposal p : accepted) {                    // has a majority accepted it?
-        if (Collections.frequency(accepted, p) > acceptors / 2) values.add(p.value());
-    }
-    return values;
-}
-
-// %%
-Run<Node<?>> overtaken() {
-    var delay = new distsys.run.Fault.Late(ms(0), ms(12), "Accept", ms(30));
-    return paxos(3, 2, () -> new Proposer(15)).fault(delay).run();
-}
-ruleSwitch(3, () -> overtaken())
-    .check("at most one value is chosen", run -> chosenValues(run.nodes()).size() <= 1)
-    .show(run -> bars(run, chosenValues(run.nodes())).between(ms(0), ms(75)))
-
-// %% [markdown]
-// Without the rule, B lets the late tea replace coffee, and the proposers learn different values. With it, P gets no reply. Under
-// [Going further](#Searching-every-run), a model checker finds such a run for each of the five rules.
+// So **at most one value is chosen**. The proof never mentions time, and does not need any message to arrive. That is why, with the rule
+// in place, no order of deliveries wins the board.
 
 // %% [markdown]
 // ### Stage 2: two proposers
@@ -432,120 +416,23 @@ ruleSwitch(3, () -> overtaken())
 grade("42-paxos", MyPaxos.class)
 
 // %% [markdown]
-// ## 4 · Learning what was chosen
-//
-// In this run Q starts 30 ms after P. Click a message to lose it or to crash its sender, and watch which value is learned.
-
-// %%
-List<String> learnedValues(Run<?> run) {
-    return run.nodesOf(Proposer.class).stream().map(p -> p.learned)
-            .filter(Objects::nonNull).distinct().toList();
-}
-var turns = paxos(3, 2, () -> new Proposer(30)).run();
-turns.touch().hide("Start").fields("learned")
-    .label("Promise", "voted {vote.value} | no vote")
-    .label("Accept", "Accept {proposal.value}")
-    .title("How late can P crash, so that Q still gets coffee chosen?")
-    .measure("learned", run -> learnedValues(run))
-
-// %%
-reveal(question, learnedValues(turns).containsAll(List.of("tea", "coffee"))
-        ? "its own value, if it is quick" : "only the value that was chosen")
-
-// %% [markdown]
-// <details><summary>Answer to the puzzle</summary>
-//
-// Just before it sends its first `Accept`. Once A has voted for tea, Q hears of that vote and finishes P's work, although one vote has not
-// chosen anything. If you also lose A's promise to Q, coffee wins, which is just as safe.
-// </details>
-//
-// Q wants coffee, but the promises that it receives say "voted tea", so it sends `Accept` for tea.
-// A proposer cannot count on getting *its* value chosen, only on helping to choose one.
-//
-// An acceptor does not know whether its vote is for the chosen value, so a learner needs `Accepted` from a majority **for the same
-// ballot**. Equal values are not enough. Below, A and C both hold tea after the sixth step, but from ballots 1 and 3. A fourth proposer, S,
-// asks A and B.
-
-// %%
-var mixed = new Highest().prepare("P", "A B").accept("P", "A")
-        .prepare("Q", "B C").accept("Q", "B")
-        .prepare("R", "A C").accept("R", "C")
-        .prepare("S", "A B").accept("S", "A B");
-mixed
-
-// %% [markdown]
-// A learner that had announced tea would now be wrong. The proof protects only a value that won a majority in one ballot.
-//
-// How do the other servers learn the result? Every acceptor could tell every learner, which is fastest but takes acceptors × learners
-// messages. Or the acceptors tell one *distinguished learner*, usually the proposer, which tells the rest. That takes only acceptors +
-// learners messages, but adds a message delay and depends on one server; using a few such learners is a compromise. If the news is lost,
-// a value may be chosen with no server knowing. A learner that needs to know has a proposer run a new ballot, as Q did: if a value was
-// chosen, that ballot can only choose it again.
-//
 // ## 5 · Duelling proposers
 //
-// Paxos is safe, but does it always choose a value? Let proposers retry. P completes phase 1, but Q's higher `Prepare` arrives before P's
-// `Accept`, which is refused. By then P has already retried with a still higher ballot, which ruins Q's phase 2, and so on. Both are busy
-// and neither gets anywhere: a **livelock**. Below, they start 30 ms apart and retry every 60 ms, although a whole ballot takes 100 ms.
-// All acceptors would do the same, so we draw only one.
+// Paxos is safe, but does it always choose a value? A proposer that is refused tries again, with a higher ballot.
 
 // %%
-class Duellist extends Proposer {                    // a proposer that retries
-    final int extra;
-
-    Duellist(int extra) { super(30); this.extra = extra; }
-
-    @Override protected void start() { super.start(); ballot -= group().size(); }
-    @Override protected void receive(NodeId from, Object message) {
-        if (message instanceof Promise p && p.ballot() != ballot) return;
-        if (message instanceof Accepted a && a.ballot() != ballot) return;
-        if (message instanceof Start) {              // P: 1, 3, 5, …; Q: 2, 4, 6, …
-            ballot += group().size();
-            promises = accepts = 0;
-            highest = null;
-            proposed = false;
-            after(random().delay(ms(60), ms(60 + extra)), new Start());
-        }
-        super.receive(from, message);
-    }
-}
-
-// %%
-var livelock = paxos(1, 2, () -> new Duellist(0))        // no extra wait
-        .latency(constant(ms(25))).run(ms(170));
-duelPicture(livelock, chosenValues(livelock.nodes()))
+var duelling = whiteboard(1, 2, 3, 4, 5).prepare("P", "A B")
+        .prepare("Q", "B C").accept("P", "B")
+        .prepare("P", "A B").accept("Q", "B")
+        .prepare("Q", "B C").accept("P", "B");
+duelling
 
 // %% [markdown]
-// Follow A's line. It promises 1, then 2, so it refuses `Accept 1` and sends no reply. It promises 3 before `Accept 2` arrives, and 4
-// before `Accept 3`. Every proposal is one ballot too late. Now we go back to three acceptors, and add a random extra wait to each retry.
-
-// %%
-int LIMIT = 1000, fastest = 22, slowest = 28;        // ms
-double[] duel(int extra) {                           // for each seed, ms until a choice
-    return paxos(3, 2, () -> new Duellist(extra))
-        .latency(uniform(ms(fastest), ms(slowest)))
-        .withoutFields().until(ms(LIMIT)).seeds(1, 50)
-        .timeUntil(ms(0), nodes -> !chosenValues(nodes).isEmpty());
-}
-double[] lockstep = duel(0);
-knob("extra wait (ms)", 1, 80, extra ->
-    Chart.cdf("How long two duelling proposers take to get a value chosen")
-        .subtitle("%d runs per line; messages take %d–%d ms"
-            .formatted(lockstep.length, fastest, slowest))
-        .x("time (ms)").xFrom(0).y("runs with a chosen value (%)")
-        .cdfUpTo(LIMIT, "up to " + extra + " ms extra", duel(extra))
-        .cdfUpTo(LIMIT, "no extra wait", lockstep)).at(20)
-
-// %% [markdown]
-// A line's height is the share of runs that have chosen a value by that time. In lockstep, none has. The extra wait, called *random
-// back-off*, lets the two drift apart until one's `Accept` reaches a majority before the other's next `Prepare` does. Move the slider to
-// 80, and nearly all runs choose a value within 300 ms.
+// Follow B's lane: every proposal arrives one promise too late. Both proposers are busy and neither gets anywhere, which is a **livelock**.
+// A random wait before each retry [usually breaks it](#Backing-off).
 //
-// The usual cure is to elect a **leader**, or *distinguished proposer*, and let no other server propose. If it can reach a majority and
-// raises its ballot far enough, it succeeds; acceptors can speed this up by telling it which ballot they have promised when they refuse.
-// The election needs timeouts or randomness, since no deterministic protocol can guarantee a decision when delays are unbounded and a
-// server may crash (the FLP result of lesson 40). But the election is allowed to go wrong. Two leaders are just two proposers: they may
-// stall progress, but never break safety.
+// The usual cure is to elect a **leader**, and let no other server propose. The election needs timeouts or randomness, as lesson 40 showed,
+// but it is allowed to go wrong. Two leaders are just two proposers: they may stall progress, but never break safety.
 
 // %% [markdown]
 // ### Stage 3: retries
@@ -570,9 +457,8 @@ grade("42-paxos", MyPaxos.class)
 // So far, promises and votes are in fields, which a crash erases. Here B restarts after it has helped to choose tea.
 
 // %%
-var forgotten = new Highest().prepare("P", "A B").accept("P", "A B")
-        .erase("B")
-        .prepare("Q", "B C").accept("Q", "B C");
+var forgotten = whiteboard(1, 2, 3, 4, 5).prepare("P", "A B").accept("P", "A B")
+        .restart("B").prepare("Q", "B C").accept("Q", "B C");
 forgotten
 
 // %% [markdown]
@@ -591,7 +477,41 @@ forgotten
 grade("42-paxos", MyPaxos.class)
 
 // %% [markdown]
-// ## 7 · From one value to a log: multi-Paxos
+// ## What to remember
+//
+// 1. **Ask a majority before you propose.** It overlaps every majority that may have chosen a value, so adopt its vote with the highest
+//    ballot.
+// 2. **A promise shuts out lower ballots.** An acceptor that has reported its vote accepts none of them, even after a restart.
+// 3. **Safety needs no leader, but progress needs an undisturbed ballot.** A stable leader provides that.
+//
+// Test yourself:
+//
+// 1. A proposer with ballot 9 has promises from three of five acceptors. Two last accepted tea in ballot 2, and one coffee in ballot 5.
+//    What does it propose?
+// 2. A proposer has promises from a majority, and one of them reports a vote for coffee. Does it know that coffee is chosen?
+// 3. An acceptor has promised ballot 4, and is asked to accept juice in ballot 6 and then tea in ballot 5. What does it do?
+//
+// <details><summary>Answers</summary>
+//
+// 1. Coffee. The highest ballot counts, not the number of votes.
+// 2. No. Coffee may have only that one vote, so the proposer must still complete phase 2.
+// 3. It accepts juice, which also promises ballot 6, and so it refuses tea.
+// </details>
+//
+// [The reading](#The-reading) is Lamport's own derivation of these rules.
+//
+// ## The next problem
+//
+// A service needs more than one decision, so it runs Paxos once for each position of a log: [multi-Paxos](#From-one-value-to-a-log).
+// And our proof assumes that a disk never forgets, but real disks fail. Google's engineers met both problems when they built Chubby, and
+// [lesson 43](43-paxos-in-practice.ipynb) follows them. Or go on to [the unit's wrap-up](49u-wrap-up.ipynb), which puts Paxos beside
+// Raft and two-phase commit.
+
+// %% [markdown]
+// ## Going further
+
+// %% [markdown]
+// ### From one value to a log
 //
 // A service needs more than one decision. If every server starts in the same state and applies the same deterministic commands in the same
 // order, all stay identical: a *replicated state machine* ([lesson 26](../2-filesystems/26-replication-and-failover.ipynb)). The commands
@@ -608,7 +528,7 @@ grade("42-paxos", MyPaxos.class)
 // 4. Clients send their commands to the leader. It gives each the next free slot and runs only phase 2: **one round trip per command**,
 //    until a higher ballot interrupts it.
 //
-// ### Gaps and no-ops
+// #### Gaps and no-ops
 //
 // A leader need not wait for slot 3 to be chosen before it proposes slot 4. So if the messages for slot 3 are lost and the leader crashes,
 // it leaves a **gap**, and no server can apply slot 4. Let's follow two unlucky leaders, P and Q:
@@ -638,43 +558,74 @@ grade("42-paxos", MyPaxos.class)
 // already has every chosen command, so a new leader has nothing to merge.
 
 // %% [markdown]
-// ## What to remember
+// ### Learning what was chosen
 //
-// 1. **Ask a majority before you propose.** It overlaps every majority that may have chosen a value, so adopt its vote with the highest
-//    ballot.
-// 2. **A promise shuts out lower ballots.** An acceptor that has reported its vote accepts none of them, even after a restart.
-// 3. **Safety needs no leader, but progress needs an undisturbed ballot.** A stable leader provides that, at one round trip per command.
-//
-// Test yourself:
-//
-// 1. A proposer with ballot 9 has promises from three of five acceptors. Two last accepted tea in ballot 2, and one coffee in ballot 5.
-//    What does it propose?
-// 2. A proposer has promises from a majority, and one of them reports a vote for coffee. Does it know that coffee is chosen?
-// 3. An acceptor has promised ballot 4, and is asked to accept juice in ballot 6 and then tea in ballot 5. What does it do?
-//
-// <details><summary>Answers</summary>
-//
-// 1. Coffee. The highest ballot counts, not the number of votes.
-// 2. No. Coffee may have only that one vote, so the proposer must still complete phase 2.
-// 3. It accepts juice, which also promises ballot 6, and so it refuses tea.
-// </details>
-//
-// [The reading](#The-reading) is Lamport's own derivation of these rules.
-//
-// ## The next problem
-//
-// Our proof assumes that a disk never forgets, but real disks fail. May an acceptor that has lost its disk ever vote again? And may a
-// leader answer a read without asking a majority? Google's engineers met both questions when they built Chubby on Paxos, and
-// [lesson 43](43-paxos-in-practice.ipynb) follows them. Or go on to [the unit's wrap-up](49u-wrap-up.ipynb), which puts Paxos beside
-// Raft and two-phase commit.
+// A server that wants to know the result is called a **learner**. In this run Q starts 30 ms after P. Click a message to lose it or to
+// crash its sender, and watch which value is learned.
+
+// %%
+List<String> learnedValues(Run<?> run) {
+    return run.nodesOf(Proposer.class).stream().map(p -> p.learned)
+            .filter(Objects::nonNull).distinct().toList();
+}
+var turns = paxos(3, 2, () -> new Proposer(30)).run();
+turns.touch().hide("Start").fields("learned")
+    .label("Promise", "voted {vote.value} | no vote")
+    .label("Accept", "Accept {proposal.value}")
+    .title("How late can P crash, so that Q still gets coffee chosen?")
+    .measure("learned", run -> learnedValues(run))
 
 // %% [markdown]
-// ## Going further
+// <details><summary>Answer to the puzzle</summary>
+//
+// Just before it sends its first `Accept`. Once A has voted for tea, Q hears of that vote and finishes P's work, although one vote has not
+// chosen anything. If you also lose A's promise to Q, coffee wins, which is just as safe.
+// </details>
+//
+// Q wants coffee, but the promises that it receives say "voted tea", so it sends `Accept` for tea.
+// A proposer cannot count on getting *its* value chosen, only on helping to choose one.
+//
+// An acceptor does not know whether its vote is for the chosen value, so a learner needs `Accepted` from a majority **for the same
+// ballot**. Equal values are not enough. Below, A and C come to hold tea at the same time, but from ballots 1 and 3. Then a fourth
+// proposer, S, asks A and B.
+
+// %%
+var mixed = whiteboard(1, 2, 3, 4, 5).prepare("P", "A B").accept("P", "A")
+        .prepare("Q", "B C").accept("Q", "B")
+        .prepare("R", "A C").accept("R", "C")
+        .prepare("S", "A B").accept("S", "A B");
+mixed
+
+// %% [markdown]
+// A learner that had announced tea would now be wrong. The proof protects only a value that won a majority in one ballot.
+//
+// How do the other servers learn the result? Every acceptor could tell every learner, which is fastest but takes acceptors × learners
+// messages. Or the acceptors tell one *distinguished learner*, usually the proposer, which tells the rest. That takes only acceptors +
+// learners messages, but adds a message delay and depends on one server; using a few such learners is a compromise. If the news is lost,
+// a value may be chosen with no server knowing. A learner that needs to know has a proposer run a new ballot, as Q did: if a value was
+// chosen, that ballot can only choose it again.
 
 // %% [markdown]
 // ### Searching every run
 //
-// So far we have picked each run by hand. A *model checker* ([lesson 00](../0-start-here/00-start-here.ipynb)) tries every order in which
+// So far we have picked each run by hand. To judge any run, `chosenValues` collects the values that a majority has accepted in one ballot.
+
+// %%
+Set<String> chosenValues(List<? extends Node<?>> nodes) {
+    var accepted = new ArrayList<Proposal>();
+    int acceptors = 0;
+    for (var node : nodes) {
+        if (node instanceof Acceptor a) { acceptors++; accepted.addAll(a.history); }
+    }
+    var values = new TreeSet<String>();
+    for (Proposal p : accepted) {                    // has a majority accepted it?
+        if (Collections.frequency(accepted, p) > acceptors / 2) values.add(p.value());
+    }
+    return values;
+}
+
+// %% [markdown]
+// A *model checker* ([lesson 00](../0-start-here/00-start-here.ipynb)) tries every order in which
 // messages can arrive, including those in which some never do. Here it searches all runs of three acceptors and three proposers for a state
 // with two chosen values. Each proposer tries one ballot, no server restarts, and no message arrives twice.
 
@@ -723,10 +674,62 @@ byBallot(largeEnough)
 //
 // 1. Two proposers: Q hears only from an acceptor that missed the chosen tea, and proposes coffee.
 // 2. Two: Q hears of the vote for tea, and proposes coffee anyway.
-// 3. Two: the race of attempt 3.
+// 3. Two: the race that wins the board.
 // 4. Three: the run that you have just seen.
 // 5. Three: an acceptor that missed Q's `Prepare` accepts coffee, and then lets P's late tea overwrite it. R hears only of tea.
 // </details>
+
+// %% [markdown]
+// ### Backing off
+//
+// Can a duel last when no one arranges it? These proposers start 30 ms apart and retry every 60 ms, although a whole ballot takes about
+// 100 ms. They can add a random `extra` wait to each retry.
+
+// %%
+class Duellist extends Proposer {                    // a proposer that retries
+    final int extra;
+
+    Duellist(int extra) { super(30); this.extra = extra; }
+
+    @Override protected void start() { super.start(); ballot -= group().size(); }
+    @Override protected void receive(NodeId from, Object message) {
+        if (message instanceof Promise p && p.ballot() != ballot) return;
+        if (message instanceof Accepted a && a.ballot() != ballot) return;
+        if (message instanceof Start) {              // P: 1, 3, 5, …; Q: 2, 4, 6, …
+            ballot += group().size();
+            promises = accepts = 0;
+            highest = null;
+            proposed = false;
+            after(random().delay(ms(60), ms(60 + extra)), new Start());
+        }
+        super.receive(from, message);
+    }
+}
+
+// %%
+int LIMIT = 1000, fastest = 22, slowest = 28;        // ms
+double[] duel(int extra) {                           // for each seed, ms until a choice
+    return paxos(3, 2, () -> new Duellist(extra))
+        .latency(uniform(ms(fastest), ms(slowest)))
+        .withoutFields().until(ms(LIMIT)).seeds(1, 50)
+        .timeUntil(ms(0), nodes -> !chosenValues(nodes).isEmpty());
+}
+double[] lockstep = duel(0);
+knob("extra wait (ms)", 1, 80, extra ->
+    Chart.cdf("How long two duelling proposers take to get a value chosen")
+        .subtitle("%d runs per line; messages take %d–%d ms"
+            .formatted(lockstep.length, fastest, slowest))
+        .x("time (ms)").xFrom(0).y("runs with a chosen value (%)")
+        .cdfUpTo(LIMIT, "up to " + extra + " ms extra", duel(extra))
+        .cdfUpTo(LIMIT, "no extra wait", lockstep)).at(20)
+
+// %% [markdown]
+// A line's height is the share of runs that have chosen a value by that time. In lockstep, none has. The extra wait, called *random
+// back-off*, lets the two drift apart until one's `Accept` reaches a majority before the other's next `Prepare` does. Move the slider to
+// 80, and nearly all runs choose a value within 300 ms.
+//
+// A leader that can reach a majority succeeds once it has raised its ballot far enough. Acceptors can speed this up by telling it which
+// ballot they have promised when they refuse.
 
 // %% [markdown]
 // ### The reading
@@ -803,22 +806,22 @@ byBallot(largeEnough)
 
 // %% tags=["check"]
 {
-    assert attempt1.chosen.size() == 2 && attempt2.chosen.isEmpty() && attempt3.chosen.size() == 2 : "attempts 1 to 3";
-    var race = new Promising().prepare("P", "A B").prepare("Q", "B C").accept("Q", "B C").accept("P", "A B");
-    assert race.chosen.equals(Set.of("coffee")) : race.chosen;
-    assert threeBallots(new Promising()).chosen.size() == 2 && threeBallots(new Highest()).chosen.equals(Set.of("coffee")) : "rule 4";
-    assert forgotten.chosen.size() == 2 : "a forgotten vote";
-    assert learnedValues(overtaken()).equals(List.of("coffee")) : "rule 3";
-    assert new Highest().prepare("P", "A B").prepare("Q", "B C").erase("B").accept("P", "A B").accept("Q", "B C").chosen.size() == 2
-            : "a forgotten promise";
-    // Step 4 of the protocol: C misses Q's Prepare, accepts coffee, and then gets P's late tea.
-    UnaryOperator<Whiteboard> lateTea = rules -> rules.prepare("P", "A B").prepare("Q", "A B").accept("Q", "B C").accept("P", "C")
+    assert whiteboard().accept("P", "A B").accept("Q", "B C").chosen().size() == 2 : "attempt 1";
+    assert attempt2.chosen().isEmpty() && attempt2.refusals() == 1 : "attempt 2";
+    assert whiteboard(1, 2).prepare("P", "A B").prepare("Q", "B C").accept("P", "A B").accept("Q", "B C").chosen().size() == 2
+            : "attempt 3";
+    assert race.chosen().equals(List.of("coffee")) && race.refusals() == 1 : race.chosen();
+    assert threeBallots(1, 2, 3).chosen().equals(List.of("coffee", "tea")) : "without rule 4";
+    assert threeBallots(1, 2, 3, 4).chosen().equals(List.of("coffee")) : "with rule 4";
+    assert duelling.chosen().isEmpty() && duelling.refusals() == 3 : "the duel";
+    assert forgotten.chosen().size() == 2 : "a forgotten vote";
+    assert whiteboard(1, 2, 3, 4, 5).prepare("P", "A B").prepare("Q", "B C").restart("B").accept("P", "A B").accept("Q", "B C")
+            .chosen().size() == 2 : "a forgotten promise";
+    // Rule 5: C misses Q's Prepare, accepts coffee, and then gets P's late tea.
+    UnaryOperator<PaxosWhiteboard> lateTea = rules -> rules.prepare("P", "A B").prepare("Q", "A B").accept("Q", "B C").accept("P", "C")
             .prepare("R", "A C").accept("R", "A C");
-    class AcceptsWithoutPromising extends Highest {
-        public boolean accepts(Voter acceptor, int ballot) { return ballot >= acceptor.promised; }
-    }
-    assert lateTea.apply(new AcceptsWithoutPromising()).chosen.equals(Set.of("coffee", "tea")) : "without the promise in step 4";
-    assert lateTea.apply(new Highest()).chosen.equals(Set.of("coffee")) : "with the promise in step 4";
+    assert lateTea.apply(whiteboard(1, 2, 3, 4)).chosen().equals(List.of("coffee", "tea")) : "without rule 5";
+    assert lateTea.apply(whiteboard(1, 2, 3, 4, 5)).chosen().equals(List.of("coffee")) : "with rule 5";
 
     String safe = "at most one value is chosen";
     assert learnedValues(calm).equals(List.of("tea")) && calm.events().getLast().time() == ms(1 + 4 * 5).toNanos() : "two round trips";
@@ -845,24 +848,21 @@ byBallot(largeEnough)
     long report = oneVote.trace().ofKind(Kind.SEND).stream().filter(e -> e.type().equals("Promise") && e.payload().contains("tea"))
             .findFirst().get().seq();
     assert learnedValues(oneVote.losing(report)).equals(List.of("coffee")) : "a lost report";
-    assert mixed.chosen.equals(Set.of("coffee")) && mixed.values.get(1).equals("tea") && mixed.values.get(3).equals("tea") : mixed.values;
+    assert mixed.chosen().equals(List.of("coffee")) && mixed.text().contains("1: tea") && mixed.text().contains("3: tea") : mixed;
     // A learner that trusts one acceptor announces two values; one that waits for a majority does not.
     Predicate<Supplier<Proposer>> disagree = p -> explore(3, Acceptor::new).with(2, p).symmetric(Acceptor.class)
             .always("agree", s -> distinct(s, n -> n instanceof Proposer q ? q.learned : null) <= 1).hasViolation();
     class Hasty extends Proposer { Hasty() { super(0); accepts = 1; } }
     assert disagree.test(Hasty::new) && !disagree.test(() -> new Proposer(0)) : "learners";
 
+    var livelock = paxos(1, 2, () -> new Duellist(0)).latency(constant(ms(25))).run(ms(170));
     assert livelock.sent("Accept") >= 3 && livelock.sent("Accepted") == 0 : livelock.text();
-    long retry = livelock.trace().ofKind(Kind.SEND).stream().filter(e -> e.type().equals("Prepare") && e.from().name().equals("P"))
-            .toList().get(1).time();
-    long refusal = livelock.trace().ofKind(Kind.DELIVER).stream().filter(e -> e.type().equals("Accept")).findFirst().get().time();
-    assert retry < refusal : "P retries before its Accept is refused";
     assert lockstep.length == 50 && Arrays.stream(lockstep).allMatch(Double::isInfinite) : Arrays.toString(lockstep);
     assert Arrays.stream(duel(80)).filter(t -> t < 300).count() >= 45 : "back-off";
 }
 
 // %% tags=["check"] without="RULE 3"
-assert search(2, () -> new Proposer(0)).hasViolation() && learnedValues(overtaken()).size() == 2;
+assert search(2, () -> new Proposer(0)).hasViolation();
 
 // %% tags=["check"] without="RULE 5"
 assert !search(2, () -> new Proposer(0)).hasViolation() && search(3, () -> new Proposer(0)).hasViolation();

@@ -4,27 +4,18 @@ import static distsys.Lab.cluster;
 import static distsys.Lab.constant;
 import static distsys.Lab.ms;
 
-import distsys.ClusterView;
 import distsys.Exploration;
 import distsys.Run;
 import distsys.model.Node;
 import distsys.model.NodeId;
 import distsys.see.Grid;
 import distsys.see.Shown;
-import distsys.see.SpaceTime;
 import distsys.see.StateTimeline;
 import distsys.trace.Kind;
 import distsys.trace.MessageText;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -93,133 +84,17 @@ public final class PaxosFigures {
                 .subtitle("P reaches A and B; Q reaches B and C");
     }
 
-    /** An acceptor on a {@link Whiteboard}. */
-    public static final class Voter {
-
-        /** The highest ballot that it has promised, or 0. */
-        public int promised;
-
-        /** The last proposal that it has accepted, or null. */
-        public Proposal vote;
-
-        private Voter() {}
+    /** Three acceptors, A to C, and proposers from P to S, which follow only these rules. */
+    public static PaxosWhiteboard whiteboard(int... rules) {
+        return PaxosWhiteboard.following(rules);
     }
 
-    /** Delivers requests to three acceptors, and draws a table. Subclasses supply the rules. */
-    public abstract static class Whiteboard implements Shown {
-
-        /** The values that have won a majority. */
-        public final Set<String> chosen = new LinkedHashSet<>();
-
-        /** The one value of each ballot. */
-        public final Map<Integer, String> values = new TreeMap<>();
-
-        private final Map<String, Voter> voters =
-                new TreeMap<>(Map.of("A", new Voter(), "B", new Voter(), "C", new Voter()));
-
-        /** By ballot, the reported votes in order of arrival. */
-        private final Map<Integer, Map<String, Proposal>> replies = new TreeMap<>();
-        private final Map<Integer, Set<String>> acceptedBy = new TreeMap<>();
-        private final List<UnaryOperator<Grid>> rows = new ArrayList<>();
-
-        /** Whether this acceptor accepts a proposal with this ballot. */
-        public abstract boolean accepts(Voter acceptor, int ballot);
-
-        /** What an acceptor does when it answers a Prepare. */
-        public void prepared(Voter acceptor, int ballot) {}
-
-        /** The value to propose, given the reported votes in order of arrival. */
-        public String pick(String own, List<Proposal> votes) {
-            return own;
-        }
-
-        /** The proposer's Prepare reaches these acceptors, such as "A B". */
-        public Whiteboard prepare(String proposer, String reached) {
-            int ballot = ballotOf(proposer);
-            var heard = replies.computeIfAbsent(ballot, _ -> new LinkedHashMap<>());
-            for (String name : reached.split(" ")) {
-                if (ballot < voters.get(name).promised) continue;
-                prepared(voters.get(name), ballot);
-                heard.put(name, voters.get(name).vote);
-            }
-            String votes = votesFor(ballot).stream().map(Proposal::toString)
-                    .collect(Collectors.joining(", then "));
-            return row("%s prepares %d at %s".formatted(proposer, ballot, reached),
-                    "hears of " + (votes.isEmpty() ? "no vote" : votes));
-        }
-
-        /** The proposer's Accept reaches these acceptors. */
-        public Whiteboard accept(String proposer, String reached) {
-            int ballot = ballotOf(proposer);
-            if (replies.containsKey(ballot) && replies.get(ballot).size() < 2) {
-                return row(proposer + " proposes nothing", "no majority has replied");
-            }
-            var proposal = new Proposal(ballot,
-                    values.computeIfAbsent(ballot, _ -> pick(drink(ballot), votesFor(ballot))));
-            var yes = new TreeSet<String>();
-            for (String name : reached.split(" ")) {
-                if (!accepts(voters.get(name), ballot)) continue;
-                voters.get(name).vote = proposal;
-                yes.add(name);
-            }
-            acceptedBy.computeIfAbsent(ballot, _ -> new TreeSet<>()).addAll(yes);
-            if (acceptedBy.get(ballot).size() >= 2) chosen.add(proposal.value());
-            return row(proposer + " sends " + proposal + " to " + reached,
-                    yes.isEmpty() ? "refused" : "accepted by " + String.join(" ", yes));
-        }
-
-        /** The acceptor forgets its promise and its vote. */
-        public Whiteboard erase(String acceptor) {
-            voters.put(acceptor, new Voter());
-            return row(acceptor + " restarts without a disk", "forgets everything");
-        }
-
-        private static int ballotOf(String proposer) {
-            return proposer.charAt(0) - 'P' + 1;
-        }
-
-        private List<Proposal> votesFor(int ballot) {
-            return replies.getOrDefault(ballot, Map.of()).values().stream()
-                    .filter(Objects::nonNull).toList();
-        }
-
-        private Whiteboard row(String step, String result) {
-            var cells = new ArrayList<>(List.of(Grid.Cell.wide(result)));
-            for (Voter voter : voters.values()) {
-                String promise = voter.promised > 0 ? ", promised " + voter.promised : "";
-                cells.add(Grid.Cell.wide(Objects.toString(voter.vote, "no vote") + promise));
-            }
-            String all = String.join(" and ", chosen);
-            cells.add(chosen.size() > 1 ? Grid.Cell.broken("✗ " + all, "")
-                    : Grid.Cell.of(chosen.isEmpty() ? "nothing" : all));
-            rows.add(grid -> grid.row(step, cells));
-            return this;
-        }
-
-        private Grid grid() {
-            String title = switch (chosen.size()) {
-                case 0 -> "No value is chosen";
-                case 1 -> "One value is chosen: ";
-                default -> "More than one value is chosen: ";
-            };
-            Grid grid = Grid
-                    .of(title + String.join(" and ", chosen), "the acceptors after each step")
-                    .heads("step", List.of("result", "A", "B", "C", "chosen"));
-            for (var row : rows) grid = row.apply(grid);
-            return grid;
-        }
-
-        @Override public String text() {
-            return grid().text();
-        }
-
-        @Override public String toString() {
-            return text();
-        }
-
-        @Override public String html() {
-            return grid().html();
-        }
+    static String outcome(List<String> chosen) {
+        return switch (chosen.size()) {
+            case 0 -> "No value is chosen";
+            case 1 -> "Only " + chosen.getFirst() + " is chosen";
+            default -> "More than one value is chosen: " + String.join(" and ", chosen);
+        };
     }
 
     /** Names from A on for the acceptors, and from P on for the proposers. */
@@ -230,41 +105,25 @@ public final class PaxosFigures {
                 .mapToObj(Character::toString).toArray(String[]::new);
     }
 
-    /** Shows each node's ballot, promise, vote and value, and words the messages. */
-    public static ClusterView cards(ClusterView view) {
-        return view.colour("{ballot?proposer} | acceptor").badge("ballot {ballot}").timers()
-                .row("promised", "promised").row("vote", "{vote.ballot}: {vote.value}")
-                .row("value", "value").row("learned", "learned")
-                .label("Prepare", "Prepare {ballot}")
-                .label("Promise", "Promise, vote {vote.ballot}: {vote.value} | Promise, no vote")
-                .label("Accept", "Accept {proposal.ballot}: {proposal.value}")
-                .label("Accepted", "Accepted {ballot}");
-    }
-
-    /** The lanes of P, B and Q, under a title that names the chosen values. */
-    public static StateTimeline bars(Run<?> run, Set<String> chosen) {
-        return run.timeline().rows("P", "B", "Q").states("{learned} learned | {vote.value}")
+    /** Phase 1 is grey, since it carries no value. Phase 2 has the colour of its drink. */
+    public static StateTimeline twoPhases(Run<?> run) {
+        String[] proposersFirst = run.trace().nodes().stream().map(NodeId::name)
+                .sorted(Comparator.comparing(name -> name.compareTo("P") < 0))
+                .toArray(String[]::new);
+        return run.timeline().rows(proposersFirst)
+                .states("learned {learned} | {vote.ballot}: {vote.value}")
+                .afterSending("Prepare", "phase 1: collects promises")
                 .afterSending("Promise", "promised {ballot}")
-                .message("Prepare", "prepare {ballot}").message("Accept", "{proposal.value}?")
-                .message("Accepted", "accepted").follow("tea", "coffee")
-                .title("Chosen: " + (chosen.isEmpty() ? "nothing" : String.join(" and ", chosen)))
-                .subtitle("Promise messages are not drawn");
+                .afterSending("Accept", "phase 2: collects votes for {proposal.value}")
+                .message("Prepare", "Prepare {ballot}").message("Promise", "Promise")
+                .message("Accept", "Accept {proposal.ballot}: {proposal.value}")
+                .message("Accepted", "Accepted").follow("tea", "coffee")
+                .between(ms(0), Duration.ofNanos(run.trace().end()).plusMillis(5))
+                .title("The two phases of Paxos")
+                .subtitle("one round trip for promises, and one for votes");
     }
 
-    /** The messages between P, A and Q, each with its ballot. */
-    public static SpaceTime duelPicture(Run<?> run, Set<String> chosen) {
-        return run.spaceTime().rows("P", "A", "Q").arriving().withoutFields()
-                .labelling(PaxosFigures::withBallot)
-                .title((chosen.isEmpty() ? "No" : "A") + " value is chosen in this run");
-    }
-
-    private static String withBallot(MessageText message) {
-        MessageText holder = message.has("proposal") ? message.part("proposal") : message;
-        return holder.has("ballot") ? message.type() + " " + holder.number("ballot")
-                : message.brief();
-    }
-
-    private static String inWords(MessageText proposal) {
+    static String inWords(MessageText proposal) {
         if (!proposal.has("ballot")) return "no vote";
         return proposal.number("ballot") + ": " + proposal.text("value");
     }
