@@ -9,6 +9,7 @@
 // %% tags=["setup"]
 import static distsys.Lab.*;
 import static distsys.figures.CounterFigures.*;
+import static distsys.figures.TwoDoors.*;
 import distsys.algo.crdt.*;
 import distsys.algo.crdt.Asked.*;
 import distsys.algo.swim.Memberlist;
@@ -52,17 +53,9 @@ predict(question, "", "3", "5", "8", "the two numbers are not enough to tell")
 reveal(question, MERGE_ANSWER)
 
 // %% [markdown]
-// It depends on what they showed when they lost contact:
-//
-// | both showed | one then counted | the other counted | really inside |
-// |---|---|---|---|
-// | 0 | 5 more | 3 more | **8** |
-// | 2 | 3 more | 1 more | **6** |
-// | 3 | 2 more | none | **5** |
-//
-// Each story ends with a 5 and a 3, so anything from 5 to 8 could be right. The trouble is that a single number does not say *which*
-// visitors it includes. If we add the two numbers, those that both replicas know about are counted twice. If we keep the greater, we drop
-// those that only the smaller one includes.
+// It depends on what they showed when they lost contact. If that was 0, there are 8 visitors, and if it was 3, there are only 5. The
+// trouble is that a single number does not say *which* visitors it includes. If we add the two numbers, those that both replicas know about
+// are counted twice. If we keep the greater, we drop those that only the smaller one includes.
 //
 // <!-- end of reveal -->
 //
@@ -86,31 +79,13 @@ record Totals(int north, int south) {
         return new Totals(Math.max(north, other.north), Math.max(south, other.south));
     }
 }
-class Door extends Node<Object> {
-    Totals totals = new Totals(0, 0);
-    int shown;                                   // the number above the door
-
-    @Override protected void receive(NodeId from, Object msg) {
-        if (msg instanceof Visit visit) {
-            keep(totals.add(id().index(), visit.people()));
-            send(peers().getFirst(), totals);    // to the other server
-        }
-        if (msg instanceof Totals theirs) keep(totals.merge(theirs));
-    }
-    void keep(Totals next) { totals = next; shown = next.value(); }
-}
+var gCounter = new Counter<>(Totals::new, Totals::north, Totals::south, Totals::merge);
+enterAndMerge(gCounter)
 
 // %% [markdown]
-// The same seven visitors arrive again.
-
-// %%
-// Visit(time in ms, door, number of people)
-var seven = museum(Door::new, new Visit(0, NORTH, 4), new Visit(2, SOUTH, 3)).run();
-totalsOverTime(seven)
-
-// %% [markdown]
-// The messages cross as before, but this time [4, 0] and [0, 3] merge to [4, 3]. Neither write has to lose, because they changed different
-// totals.
+// Here are our replicas that show 5 and 3, and this time we can see which visitors each includes. Both know of the first two in the south,
+// and the merged row takes the longer line of blocks for each door. Let more visitors in on both sides, and try to make the merge miscount.
+// You can't: the two servers change different totals, so neither write has to lose.
 //
 // Why send totals, and not simply "add 4"? Because gossip delivers the same news many times, by many routes and in any order. A second "add
 // 4" would count four more visitors, while a second [4, 0] changes nothing. A merge can cope with all that if it has three properties, and
@@ -176,17 +151,15 @@ grade("33-tally", MyTally.class)
 // %% [markdown]
 // ## 3 · Visitors who leave
 //
-// Visitors also go home. Can we simply add a negative number? Here five enter at the north door, and two of them leave again. Later, one
-// more enters in the south.
+// Visitors also go home. Can we simply add a negative number? Here four have entered at the north door, and one in the south. Then the
+// link was cut, and two left in the north.
 
 // %%
-var leaving = museum(Door::new, new Visit(5, NORTH, 5), new Visit(45, NORTH, -2),
-        new Visit(85, SOUTH, 1)).run();
-totalsOverTime(leaving)
+leaveAndMerge(gCounter)
 
 // %% [markdown]
-// When [3, 0] arrives, `south` takes it for old news and keeps the 5. Its next message even undoes the subtraction at `north`. Our merge
-// relied on the greater total being the later one, and that is no longer true once a total can shrink.
+// Merge them, and the two who left are back, even at `north`. Our merge relied on the greater total being the later one, and that is no
+// longer true once a total can shrink.
 //
 // But the number of people who have *left* only grows, so we can count them in a second G-counter. This pair is a **PN-counter**: P
 // (*positive*) counts the additions, N (*negative*) the subtractions, and the value is sum(P) − sum(N). A merge combines P with P, and N
@@ -194,9 +167,9 @@ totalsOverTime(leaving)
 //
 // | what happens | P | N | value |
 // |---|---|---|---|
-// | five enter in the north | [**5**, 0] | [0, 0] | 5 |
-// | two leave there | [5, 0] | [**2**, 0] | 3 |
-// | one enters in the south | [5, **1**] | [2, 0] | 4 |
+// | four enter in the north | [**4**, 0] | [0, 0] | 4 |
+// | one enters in the south | [4, **1**] | [0, 0] | 5 |
+// | two leave in the north | [4, 1] | [**2**, 0] | 3 |
 //
 // The value can now fall, although every total only grows.
 //
@@ -442,10 +415,23 @@ diskless
 
 // %% [markdown]
 // The neighbour's copy may be stale, because the latest total may still be in flight. So the server should keep its totals on its own disk,
-// and sync them before it sends them anywhere. To see why, let `north` count five visitors, restart, and count two more. Then one enters in
-// the south.
+// and sync them before it sends them anywhere. To see why, let's put section 2's `Totals` into a server, which sends them to the other door
+// after each `Visit(time in ms, door, people)`. `north` counts five visitors, restarts, and counts two more. Then one enters in the south.
 
 // %%
+class Door extends Node<Object> {
+    Totals totals = new Totals(0, 0);
+    int shown;                                   // the number above the door
+
+    @Override protected void receive(NodeId from, Object msg) {
+        if (msg instanceof Visit visit) {
+            keep(totals.add(id().index(), visit.people()));
+            send(peers().getFirst(), totals);    // to the other server
+        }
+        if (msg instanceof Totals theirs) keep(totals.merge(theirs));
+    }
+    void keep(Totals next) { totals = next; shown = next.value(); }
+}
 class SavingDoor extends Door {
     @Override protected void start() { super.keep(disk().read("totals", totals)); }
 
@@ -489,29 +475,6 @@ grade("33-global-counter", GlobalCounter.class)
 // 3. It learns every state that arrives, whether as a rumour or by push-pull.
 // 4. It answers a `Read` from its own counter, which it loads from disk after a restart.
 //
-// In this recording of our solution, two busy doors lose contact for three seconds.
-
-// %% tags=["recorded"]
-// Recorded: our solution counts through a partition
-PnCounter counterAt(List<Node<?>> all, int door) { return ((GlobalCounter) all.get(door)).counter; }
-var busyDay = cluster(2, GlobalCounter::new).seed(1).withoutFields().client("visitors", c -> {
-            for (int n = 1; n <= 90; n++) { c.pause(ms(100)); c.tell(c.node(n % 3 == 0 ? SOUTH : NORTH), new Add(n, 1)); }
-        }).fault(new distsys.run.Fault.Cut(seconds(3), seconds(6), List.of(NORTH), List.of(SOUTH), false))
-        .probe("really inside", ms(100), all -> IntStream.of(0, 1).mapToLong(i -> counterAt(all, i).added().of(NodeId.of(i))).sum())
-        .probe("north", ms(100), all -> counterAt(all, NORTH).value())
-        .probe("south", ms(100), all -> counterAt(all, SOUTH).value()).run(seconds(11));
-var dayChart = chart("Both servers fall behind, keep counting, and end up exact").x("time (s)").y("visitors");
-for (String name : List.of("really inside", "north", "south")) {
-    double[] values = busyDay.series(name).values();
-    assert values[values.length - 1] == 90 : name;
-    dayChart.line(name, Arrays.stream(busyDay.series(name).times()).mapToDouble(t -> t / 1e9).toArray(), values);
-}
-dayChart.mark(3, "partition").mark(6, "healed")
-
-// %% [markdown]
-// During the partition, each server sees only its own new visitors, so both lines fall below the true count. Look at the jump just after it
-// heals. No lost message has to be sent again, because one new total includes them all.
-//
 // ### Why the count ends up exact
 //
 // Could a visitor be counted twice? No, because an addition goes into exactly one total, and a merge only copies totals. Could one be
@@ -553,6 +516,7 @@ admissions(full, limit)
 
 // %% tags=["check"]
 {
+    var seven = museum(Door::new, new Visit(0, NORTH, 4), new Visit(2, SOUTH, 3)).run();
     var trueTotals = new TreeMap<Integer, Integer>();          // by the number at which the replicas lost contact
     for (int start = 0; start <= 3; start++) {
         var story = museum(Door::new, new Visit(0, NORTH, start), new Visit(30, NORTH, 5 - start), new Visit(30, SOUTH, 3 - start));
@@ -566,11 +530,10 @@ admissions(full, limit)
     for (int door : new int[] {NORTH, SOUTH}) {
         assert shownAt(opening(), door) == 4 : "the opening";
         assert ((Door) seven.node(door)).totals.equals(new Totals(4, 3)) : "the merge";
-        assert ((Door) leaving.node(door)).totals.equals(new Totals(5, 1)) : "the subtraction is undone";
         assert ((Door) powerCut().node(door)).shown == 8 && ((Door) full.node(door)).shown == 101 : "restart and limit";
     }
-    var five = PnCounter.ZERO.add(NodeId.of(0), 5);
-    assert five.add(NodeId.of(0), -2).merge(five.add(NodeId.of(1), 1)).value() == 4 : "the table";
+    var four = PnCounter.ZERO.add(NodeId.of(0), 4);
+    assert four.add(NodeId.of(0), -2).merge(four.add(NodeId.of(1), 1)).value() == 3 : "the table";
     assert PnCounter.ZERO.add(NodeId.of(0), 40).addDelta(NodeId.of(0), 2).value() == 42 : "delta state";
     assert distsys.algo.swim.Formulas.retransmitLimit(Options.MEMBERLIST.lambda(), 50) == 8 : "transmissions";
     assert city().nodes().stream().allMatch(s -> s.total == 7) : "the rumour reaches all";
@@ -580,7 +543,24 @@ admissions(full, limit)
 // %% tags=["check"]
 {
     assert new Totals(4, 1).merge(new Totals(2, 3)).equals(new Totals(4, 3)) : "the example";
-    assert totalsOverTime(leaving).text().contains("3 is taken for old news") : totalsOverTime(leaving).text();
+    java.util.function.BiFunction<distsys.see.interactive.States, List<String>, String> press = (states, buttons) -> {
+        int state = states.start();
+        for (String button : buttons) {
+            state = states.controls(state).stream().filter(c -> c.name().equals(button)).findFirst().orElseThrow().targets().getFirst();
+        }
+        return states.caption(state).text();
+    };
+    var entering = enterAndMerge(gCounter).states();
+    assert press.apply(entering, List.of()).matches("✓ A merge shows 6.* 5 and 3.*") : press.apply(entering, List.of());
+    var reached = new ArrayList<>(List.of(entering.start()));
+    for (int i = 0; i < reached.size(); i++) {
+        assert entering.caption(reached.get(i)).text().startsWith("✓") : "no merge miscounts";
+        entering.controls(reached.get(i)).stream().flatMap(c -> c.targets().stream())
+                .filter(s -> !reached.contains(s)).forEach(reached::add);
+    }
+    assert reached.size() > 10 : reached;
+    String undone = press.apply(leaveAndMerge(gCounter).states(), List.of("reconnect and merge"));
+    assert undone.startsWith("✗ A merge shows 5, but the true count is 3") : undone;
     var learnt = cutOff().spans("total").stream().filter(span -> span.is(7)).sorted(Comparator.comparing(span -> span.from())).toList();
     assert learnt.get(1).node().index() == 2 && learnt.get(2).from().minus(learnt.get(1).from()).toMillis() < 1_000 : learnt;
     assert learnt.get(1).from().toSeconds() > 4 && learnt.get(2).from().toSeconds() < 30 : learnt;
@@ -669,6 +649,32 @@ assert ((Door) powerCut().node(NORTH)).totals.equals(new Totals(5, 1)) : "the tw
 
 // %% [markdown]
 // ## Going further
+
+// %% [markdown]
+// ### A busy day
+//
+// In this recording of our solution, two busy doors lose contact for three seconds.
+
+// %% tags=["recorded"]
+// Recorded: our solution counts through a partition
+PnCounter counterAt(List<Node<?>> all, int door) { return ((GlobalCounter) all.get(door)).counter; }
+var busyDay = cluster(2, GlobalCounter::new).seed(1).withoutFields().client("visitors", c -> {
+            for (int n = 1; n <= 90; n++) { c.pause(ms(100)); c.tell(c.node(n % 3 == 0 ? SOUTH : NORTH), new Add(n, 1)); }
+        }).fault(new distsys.run.Fault.Cut(seconds(3), seconds(6), List.of(NORTH), List.of(SOUTH), false))
+        .probe("really inside", ms(100), all -> IntStream.of(0, 1).mapToLong(i -> counterAt(all, i).added().of(NodeId.of(i))).sum())
+        .probe("north", ms(100), all -> counterAt(all, NORTH).value())
+        .probe("south", ms(100), all -> counterAt(all, SOUTH).value()).run(seconds(11));
+var dayChart = chart("Both servers fall behind, keep counting, and end up exact").x("time (s)").y("visitors");
+for (String name : List.of("really inside", "north", "south")) {
+    double[] values = busyDay.series(name).values();
+    assert values[values.length - 1] == 90 : name;
+    dayChart.line(name, Arrays.stream(busyDay.series(name).times()).mapToDouble(t -> t / 1e9).toArray(), values);
+}
+dayChart.mark(3, "partition").mark(6, "healed")
+
+// %% [markdown]
+// During the partition, each server sees only its own new visitors, so both lines fall below the true count. Look at the jump just after it
+// heals. No lost message has to be sent again, because one new total includes them all.
 
 // %% [markdown]
 // ### CRDTs in the literature
