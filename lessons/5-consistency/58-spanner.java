@@ -10,6 +10,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.ClockBars.*;
 import static distsys.figures.SpannerFigures.*;
 import static distsys.figures.TrueTimeFigures.*;
 import distsys.algo.spanner.*;
@@ -100,35 +101,31 @@ class Shop extends Node<Object> {
 }
 
 // %% [markdown]
-// How long is "a while"? To find out, we give each shop's clock one of nine errors, from 4 ms slow to 4 ms fast, and let Ann and Bob shop
-// with all 81 combinations. Messages take only 0.1 ms, so that the network cannot do the waiting for us.
+// How long is "a while"? It has to be enough for any two clocks that are at most 4 ms off, however fast the messages travel.
 
 // %%
 var question = "After assigning a timestamp, how long must a shop wait to be safe "
         + "whatever the clocks show?";
 predict(question, "", "4 ms", "8 ms", "16 ms")
 
-// %%
-var errors = List.of(-4, -3, -2, -1, 0, 1, 2, 3, 4);         // in ms
-long wrongOrders(int wait) {
-    long count = 0;
-    for (int a : errors) for (int b : errors) {
-        var run = twoShops(() -> new Shop(a, wait), () -> new Shop(b, wait))
-                .latency(constant(micros(100))).withoutFields().run();
-        if (!inOrder(run)) count++;
-    }
-    return count;
-}
-double[] wrong = new double[11];                             // waits of 0, 1, … ms
-Arrays.setAll(wrong, wait -> wrongOrders(wait));             // of all pairs
-waitChart(errors, wrong)
+// %% [markdown]
+// Here are Ann and Bob at two such shops. Drag the clocks' intervals, and watch the timestamps move with them. Then turn on each wait, and
+// try to get the wrong order again.
+
+// %% jupyter={"source_hidden": true}
+// Drawing: two clocks to drag, and a run of the two shops for each position
+dragTheClocks(Shop::new)
+
+// %% [markdown]
+// With the wait off, the card's timestamp lies beyond the end of Ann's bar. That leaves time for Bob to pay, and to get a smaller one.
+// Waiting stretches her bar, and so pushes his payment later.
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction: the shortest wait with no wrong order
-reveal(question, shortestSafeWait(wrong))
+reveal(question, shortestSafeWait(Shop::new))
 
 // %% [markdown]
-// The line reaches zero at 8 ms, which is 2ε. Why twice? Suppose that A's clock is the full 4 ms fast. A adds another 4 ms to get `latest`,
+// A shop must wait for 8 ms, which is 2ε. Why twice? Suppose that A's clock is the full 4 ms fast. A adds another 4 ms to get `latest`,
 // so the card's timestamp is 8 ms in the future. If B's clock is the full 4 ms slow, its `latest` is exactly the true time, and needs those
 // 8 ms to catch up. A cannot tell whether this is the case, so it must always wait as if it were.
 //
@@ -147,34 +144,24 @@ reveal(question, shortestSafeWait(wrong))
 //
 // ### Why are the two rules enough?
 //
-// Here are Ann and Bob again, now with both rules.
+// Here are Ann and Bob again, now with both rules. Look at where each timestamp falls.
 
-// %%
-// A's clock is 3 ms fast, and B's is 3 ms slow. Both shops wait for 8 ms.
-var repaired = twoShops(() -> new Shop(3, 8), () -> new Shop(-3, 8))
-        .latency(constant(ms(1))).run();
-commitWaits(repaired)
+// %% jupyter={"source_hidden": true}
+// Drawing: the same shops with commit wait, and clocks that can leave their bounds
+dragTheClocksFurther(Shop::new)
 
 // %% [markdown]
-// Follow the card. At true time 11, A's interval is [10, 18], so the card gets timestamp 18, and A holds back the receipt until its
-// `earliest` has passed 18. So when Ann picks up the phone, the true time is past 18 too. B's clock is slow, but its `latest` is never
-// behind the true time, so Bob's payment must get more than 18. It gets 23, and his report finds the card.
+// The start rule keeps a timestamp from falling before its transaction's bar, and commit wait keeps it from falling after. So **every
+// timestamp is a true time within its own transaction**, like a linearization point in [lesson 50](50-consistency-models.ipynb). If one
+// transaction ends before another begins, their timestamps must therefore be in that order too:
 //
-// The same argument works for any two transactions, if one begins after the other has ended. Call Ann's timestamp s₁ and Bob's s₂, and read
-// the steps as one chain of inequalities:
+// > Ann's timestamp (18) < her transaction ends (20) < Bob's begins (21) ≤ his timestamp (23)
 //
-// | step | in the picture | because |
-// |---|---|---|
-// | s₁ < the true time at which Ann's transaction ends | 18 < 20 | commit wait: A's `earliest` had passed s₁, and the true time is at least `earliest` |
-// | … < the true time at which Bob's begins | 20 < 21 | that is our assumption: she telephoned afterwards |
-// | … ≤ the true time at which his request reaches B | 21 ≤ 22 | a request arrives after it is sent |
-// | … ≤ s₂ | 22 ≤ 23 | start rule: s₂ is at least B's `latest`, which is at least the true time |
+// The shops have exchanged no message, and never compared their clocks. The proof needs only that each interval contains the true time. If
+// ε is large but honest, it still holds, and commits only get slower.
 //
-// So s₁ < s₂, although the shops have exchanged no message and never compared their clocks.
-//
-// The proof needs only that each interval contains the true time. If ε is large but honest, it still holds, and commits only get slower.
-// The real danger is a clock that is further off than it admits, because timestamps can then be in the wrong order, and no error is
-// reported. *Try it:* change the two errors to 8 and −8.
+// The real danger is a clock that is further off than it admits. *Try it:* drag A's interval all the way to the right and B's to the left,
+// so that both miss their black dots. The timestamps are now in the wrong order, and neither shop reports an error.
 
 // %% [markdown]
 // ### Your turn: commit wait
@@ -554,6 +541,29 @@ grade("58-commit-wait", MyLeader.class)
 // ## Going further
 
 // %% [markdown]
+// ### Every pair of clocks
+//
+// How often does a wait that is too short go wrong? We give each shop of section 2 one of nine clock errors, from 4 ms slow to 4 ms fast,
+// and let Ann and Bob shop with all 81 combinations. Messages take only 0.1 ms, so that the network cannot do the waiting for us.
+
+// %%
+var errors = List.of(-4, -3, -2, -1, 0, 1, 2, 3, 4);         // in ms
+long wrongOrders(int wait) {
+    long count = 0;
+    for (int a : errors) for (int b : errors) {
+        var run = twoShops(() -> new Shop(a, wait), () -> new Shop(b, wait))
+                .latency(constant(micros(100))).withoutFields().run();
+        if (!inOrder(run)) count++;
+    }
+    return count;
+}
+double[] wrong = new double[11];                             // waits of 0, 1, … ms
+Arrays.setAll(wrong, wait -> wrongOrders(wait));             // of all pairs
+waitChart(errors, wrong)
+
+// %% [markdown]
+// The line reaches zero at 8 ms. A wait of 7 ms fails for only one combination, so a casual test would miss the bug.
+//
 // ### How it works
 //
 // These sections add detail to the core: versions, locks, one transaction with all its numbers, and a whole replica in Java. Like the
@@ -1030,7 +1040,7 @@ knob("the clock gains (µs a second)", List.of(0, 50, 100, 150, 200, 250, 300, 3
 // ### Further
 //
 // - Run the audit at the end of the appendix with your own class: `halves(MyLeader::new)`.
-// - In section 2, make the clocks wrong by up to 5 ms while every shop still assumes 4 ms. How long must the wait be now? If the wait
+// - In the list `errors`, make the clocks wrong by up to 5 ms while every shop still assumes 4 ms. How long must the wait be? If the wait
 //   stays the same, who would notice?
 // - Our no-op goes through the commit wait, although no client ever sees it. Remove that wait. How much sooner does Bob get his report?
 //
@@ -1121,6 +1131,8 @@ System.out.println("Audits that find half a purchase: " + halves(IgnoresPrepared
 
     assert hasCard(lagging) && Moments.when(lagging, 2, Kind.DELIVER, "ReadAt") < Moments.when(lagging, 2, Kind.DELIVER, "Append") : "lag";
     assert Moments.when(lagging, 2, Kind.SEND, "Found") > Moments.when(lagging, 2, Kind.DELIVER, "Apply") && lagging.sent("Advance") == 1;
+    var repaired = twoShops(() -> new Shop(3, 8), () -> new Shop(-3, 8)).latency(constant(ms(1))).run();
+    assert timeAt(repaired, "Ann", Kind.DELIVER, "Committed").equals(ms(20)) && timeAt(repaired, "Bob", Kind.SEND, "Commit").equals(ms(21));
     assert card(repaired) == 18_000 && inMs(payment(repaired)).equals("23") && hasCard(repaired) : stamps(repaired);
     assert Moments.when(repaired, 0, Kind.SEND, "Committed") == 19_000 && Moments.when(repaired, 3, Kind.DELIVER, "Commit") == 22_000;
     assert !inOrder(twoShops(() -> new Shop(8, 8), () -> new Shop(-8, 8)).latency(constant(ms(1))).run()) : "errors beyond ε";
@@ -1144,6 +1156,23 @@ System.out.println("Audits that find half a purchase: " + halves(IgnoresPrepared
         assert Moments.when(run, 0, Kind.SEND, "Committed") == 19_001 : "a read at " + at + " must not delay a writer";
         assert run.sent("Found") == 1 && Moments.when(run, 2, Kind.SEND, "Found") > at : "only the reader waits";
     }
+}
+
+// %% tags=["check"]
+{
+    assert shortestSafeWait(Shop::new).equals("8 ms");
+    var honest = dragTheClocks(Shop::new).states();          // the controls: wait, clock A, clock B
+    assert honest.caption(honest.start()).text().contains("Wrong order: card @18, payment @15. Ann has her receipt at 12");
+    for (int wait = 0; wait < 3; wait++) {
+        var captions = honest.controls(honest.controls(honest.start()).get(0).targets().get(wait)).get(1).targets().stream()
+                .flatMap(state -> honest.controls(state).get(2).targets().stream()).map(state -> honest.caption(state).text()).toList();
+        assert captions.size() == 81 && captions.stream().anyMatch(text -> text.startsWith("✗")) == (wait < 2) : wait;
+        assert wait < 2 || captions.stream().allMatch(text -> text.contains("Each timestamp lies within its own")) : captions;
+    }
+    var lying = dragTheClocksFurther(Shop::new).states();
+    assert lying.caption(lying.start()).text().startsWith("✓ In order: card @18, payment @23.");
+    int apart = lying.controls(lying.controls(lying.start()).get(1).targets().getLast()).get(2).targets().getFirst();
+    assert lying.caption(apart).text().matches("✗ Wrong order.*Both intervals miss.*") : lying.caption(apart);
 }
 
 // %% tags=["check"] without="RULE 1"

@@ -251,33 +251,6 @@ public final class SpannerFigures {
         return chart;
     }
 
-    /** The shortest of those waits with no wrong order. */
-    public static String shortestSafeWait(double[] wrong) {
-        return IntStream.range(0, wrong.length).filter(wait -> wrong[wait] == 0)
-                .mapToObj(wait -> wait + " ms").findFirst().orElse("longer");
-    }
-
-    /** The commit waits of both shops. It reads the field errorMs. */
-    public static StateTimeline commitWaits(Run<?> run) {
-        var picture = run.timeline().timer("WaitOver", "commit wait")
-                .messages(e -> inWords(e.message())).follow("card", "payment");
-        picture = withPick(picture, run, "shopB", payment(run));
-        return withPick(picture, run, "shopA", card(run)).title(stamps(run))
-                .subtitle("the axis shows the true time, which neither shop knows")
-                .between(ms(8), Duration.ofNanos(run.trace().end()).plus(ms(2)));
-    }
-
-    private static StateTimeline withPick(StateTimeline picture, Run<?> run, String shop,
-            long stamp) {
-        if (stamp == 0) return picture; // the customer has no receipt
-        Event request = firstAt(run, shop, Kind.DELIVER, "Commit");
-        long clock = request.time() / 1_000
-                + 1_000L * NodeFields.number(run.node(request.node().index()), "errorMs");
-        long earliest = clock - (stamp - clock);
-        return picture.mark(arrival(shop, "Commit"),
-                "picks " + inMs(stamp) + " from [" + inMs(earliest) + ", " + inMs(stamp) + "]");
-    }
-
     /** One sale in a Paxos group. */
     public static Sketch saleInAGroup() {
         return sketch("Shop A is really three replicas, in three data centres", "Ann", "A1",
