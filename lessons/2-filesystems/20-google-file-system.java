@@ -8,6 +8,7 @@
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
+import static distsys.figures.AppendSteps.*;
 import static distsys.figures.GfsFigures.*;
 import distsys.Sketch;
 import distsys.algo.gfs.*;
@@ -71,35 +72,17 @@ oneRead()
 // offset.
 //
 // But which of the three replicas should choose? The simplest idea is to send the record to all of them, and let each put it at the end of
-// its own copy. Our chunkservers, cs1 to cs3, count offsets in *blocks* of 1 MB, and for now every record takes one block.
+// its own copy. That is `EachAlone`. Our chunkservers, cs1 to cs3, count offsets in *blocks* of 1 MB, and for now every record takes one.
+//
+// Or one replica, the **primary**, could choose for all. It forwards each write to the other two, which are called *backups*, or in GFS,
+// **secondaries**. That is `NoWaiting`, with cs1 as the primary.
 
 // %%
 class EachAlone extends BasicChunkserver {
     @Override protected void append(NodeId client, int chunk, Data data) {
-        int offset = length(chunk);        // the end of this replica
-        put(chunk, offset, data);          // write the record to this replica
+        put(chunk, length(chunk), data);           // write at the end of this replica
     }
 }
-var unordered = gfsWith(EachAlone::new,
-                appends("Ann", ms(10)).to(1, 2, 3),      // to cs1, cs2 and cs3
-                appends("Bob", ms(10)).to(1, 2, 3))
-        .latency(uniform(ms(1), ms(9))).seed(1).run();
-drawReplicas(unordered).title("Do the replicas agree on the order?")
-
-// %% [markdown]
-// Nothing failed, but Bob's request reached cs1 first, while Ann's was first at the other two. If Ann asks where her record is, there is no
-// single offset that we could tell her.
-//
-// Replicas stay alike if they make the same changes *in the same order*, and the easiest way to agree on an order is to let one node choose
-// it. The master could, but then it would have to take part in every write. So it hands that job to one replica of each chunk, the
-// **primary**, which here is cs1. The other two copy what the primary does, and one of them can take over if it fails. Such replicas are
-// called *backups*, or in GFS, **secondaries**.
-//
-// Clients now ask only the primary, which chooses the offset and forwards the write. GFS calls such a change to a chunk a **mutation**. The
-// primary numbers its mutations, so that the secondaries can apply them in the same order even if one overtakes another. Is that enough to
-// tell the client "done"?
-
-// %%
 class NoWaiting extends BasicChunkserver {
     @Override protected void append(NodeId client, int chunk, Data data) {
         int offset = length(chunk);
@@ -108,16 +91,25 @@ class NoWaiting extends BasicChunkserver {
         send(client, new Done(data, offset));      // "your record is at this offset"
     }
 }
+
+// %%
+var unordered = gfsWith(EachAlone::new, appends("Ann", ms(10)).to(1, 2, 3),
+                appends("Bob", ms(10)).to(1, 2, 3))
+        .latency(uniform(ms(1), ms(9))).seed(1).run();
 var early = gfsWith(NoWaiting::new, appends("Ann", ms(10)), appends("Bob", ms(10)),
-                appends("Cy", ms(40)))
-        .latency(uniform(ms(1), ms(9))).seed(1)
-        .partition(ms(35), ms(100), 3).run();      // cs3 is cut off before Cy's turn
-drawReplicas(early).title("Does every replica have the records that are “done”?")
+        appends("Cy", ms(40))).partition(ms(35), ms(100), 3).run();    // cuts off cs3
+twoAttempts(unordered, early)
 
 // %% [markdown]
-// Ann and Bob are now in the same order everywhere. But look at offset 2: Cy was told "done", and a reader who asks cs3 won't find his
-// record. Waiting for a majority would not help, because a GFS reader asks only *one* replica, and it might be the one that was left out.
-// So the primary must wait for **all** of them.
+// When each replica chooses, Bob's request reaches cs1 first, while Ann's is first at the other two. Nothing has failed, yet there is no
+// single offset that we could tell her. Replicas stay alike only if they make the same changes *in the same order*.
+//
+// The master could choose that order, but then it would have to take part in every write, so it appoints a primary for each chunk. GFS
+// calls a change to a chunk a **mutation**. The primary numbers them, so that the secondaries keep its order even if one overtakes another.
+//
+// Now switch the picture to the primary. The order is the same everywhere, but cs3 is cut off before Cy's turn. Cy is told "done", and a
+// reader who asks cs3 won't find his record. Waiting for a majority would not help, because a GFS reader asks only *one* replica, and it
+// might be the one that was left out. So the primary must wait for **all** of them.
 //
 // ### Your turn: record append on the primary
 //
@@ -192,20 +184,18 @@ grade("20-append", MyPrimary.class)
 // could try to remove it, but that might fail too, and by now other records may follow it. So GFS **undoes nothing**. The primary answers
 // `Failed`, and Bob tries again.
 
-// %%
-var refused = gfsWith(Chunkserver::new,                  // the finished chunkserver
-                appends("Ann", ms(10)), appends("Bob", ms(20)), appends("Cy", ms(23)))
-        .fault(new Fault.DiskFull(ms(20), ms(25), 3))    // cs3 cannot write for 5 ms
-        .run();
-drawReplicas(refused).title("What does a failed attempt leave behind?")
+// %% jupyter={"source_hidden": true}
+// Drawing: Ann, Bob and Cy append to the finished chunkserver, with a choice of failures
+appendsWithFailures(Chunkserver::new)
 
 // %% [markdown]
-// Follow cs3's row. It misses Bob's record at offset 1, but it must still write Cy's at offset 2, where the primary put it, and that leaves
-// a gap. To the primary, Bob's retry is just another append, so it goes to offset 3. That is how cs1 and cs2 come to have his record twice.
+// Step through the run, and follow cs3's row. It misses Bob's record at offset 1, but it must still write Cy's at offset 2, where the
+// primary put it, and that leaves a gap. To the primary, Bob's retry is just another append, so it goes to offset 3. That is how cs1 and
+// cs2 come to have his record twice.
 //
-// So what is "done" worth? Look at the three columns that are marked with it: in each, all the replicas agree. GFS guarantees that a
-// successful record is in the file **at least once, in one piece, at the same offset on all replicas**. A secondary that takes over will
-// not append over it, because it has that record too. About the places in between, GFS promises nothing.
+// So what is "done" worth? Try the other failures, and look at the columns that are marked with it: in each, all the replicas agree. GFS
+// guarantees that a successful record is in the file **at least once, in one piece, at the same offset on all replicas**. A secondary that
+// takes over will not append over it, because it has that record too. About the places in between, GFS promises nothing.
 //
 // Why not filter out the retry, as in [lesson 13](../1-the-problem/13-rpc-and-threads.ipynb)? The filter would have to survive a change of
 // primary, and the half-done write would still have to be finished. Since Google also wrote the applications, it was simpler to let the
@@ -347,7 +337,15 @@ List<String> copies(Run<?> run) { return IntStream.of(1, 2, 3).mapToObj(i -> ((P
     assert copies(unordered).equals(List.of("Bob Ann", "Ann Bob", "Ann Bob")) : copies(unordered);
     String third = copies(early).get(2);
     assert copies(early).equals(List.of(third + " Cy", third + " Cy", third)) && early.sent("Done") == 3 : copies(early);
-    assert copies(refused).equals(List.of("Ann Bob Cy Bob", "Ann Bob Cy Bob", "Ann · Cy Bob")) : copies(refused);
+    var states = appendsWithFailures(Chunkserver::new).states();
+    var ends = states.controls(states.start()).getFirst().targets().stream()
+            .map(end -> states.description(end) + " " + states.caption(end).text()).toList();
+    assert ends.size() == 4 && ends.stream().allMatch(end -> end.contains("✓ Every “done” record")) : ends;
+    assert ends.get(0).replace(" (duplicate)", "").contains("cs2: Ann, Bob, Cy, Bob. cs3: Ann, gap, Cy, Bob") : ends.get(0);
+    assert ends.get(1).contains("identical. Bob had to retry") && ends.get(2).contains("Bob has no reply, yet") : ends;
+    assert ends.get(3).endsWith("The copies are identical.") : ends.get(3);
+    var attempts = twoAttempts(unordered, early).states();
+    assert attempts.controls(attempts.start()).getFirst().targets().stream().allMatch(end -> attempts.caption(end).text().startsWith("✗"));
     assert copies(padded).stream().allMatch(copy -> copy.equals("stock ".repeat(56) + "· ".repeat(7) + "·")) : copies(padded);
     assert padded.node(4) instanceof RecordClient eve && eve.chunk() == 1 && eve.offset() == 0 : "Eve's record opens the next chunk";
     assert drawChunks(padded).text().contains("does not fit") : drawChunks(padded);

@@ -49,8 +49,18 @@ public final class GfsFigures {
 
     private GfsFigures() {}
 
-    /** A record that a client appends: its name, its time, its size and where it is sent. */
-    public record Job(String name, Duration at, int blocks, List<Integer> servers) {
+    /**
+     * A record that a client appends: its name, its time, its size and where it is sent.
+     *
+     * @param timeout after which the client sends it once more; null to wait forever
+     */
+    public record Job(String name, Duration at, int blocks, List<Integer> servers,
+            Duration timeout) {
+
+        /** The same record, sent once more if there is no "done" within this time. */
+        public Job retryAfter(Duration wait) {
+            return new Job(name, at, blocks, servers, wait);
+        }
 
         /** The same record with n blocks. */
         public Job size(int n) {
@@ -58,7 +68,7 @@ public final class GfsFigures {
                 throw new IllegalArgumentException(
                         "a record must fit into one chunk of " + Chunk.BLOCKS + " blocks");
             }
-            return new Job(name, at, n, servers);
+            return new Job(name, at, n, servers, timeout);
         }
 
         /** The same record, sent to these chunkservers. */
@@ -69,13 +79,13 @@ public final class GfsFigures {
                             "there is no chunkserver " + node + "; choose from 1, 2 and 3");
                 }
             }
-            return new Job(name, at, blocks, List.of(nodes));
+            return new Job(name, at, blocks, List.of(nodes), timeout);
         }
     }
 
     /** A client that sends cs1 a record of one block at this time. */
     public static Job appends(String name, Duration at) {
-        return new Job(name, at, 1, List.of(1));
+        return new Job(name, at, 1, List.of(1), null);
     }
 
     /** Appends one record, and retries twice. */
@@ -102,11 +112,13 @@ public final class GfsFigures {
 
         @Override protected void start() {
             after(job.at(), "begin");
+            if (job.timeout() != null) after(job.at().plus(job.timeout()), "timeout");
         }
 
         @Override protected void receive(NodeId from, Object msg) {
             if (msg instanceof Primary.Done done) {
                 offset = done.offset();
+                if (job.timeout() != null) cancel("timeout");
                 return;
             }
             if (msg instanceof Primary.Failed && retries-- <= 0) return;
