@@ -6,6 +6,7 @@
 // %% tags=["setup"]
 import static distsys.Lab.*;
 import static distsys.figures.EpidemicFigures.*;
+import static distsys.figures.TwoReplicas.*;
 import distsys.algo.gossip.*;
 import distsys.algo.gossip.Sync.*;
 import distsys.algo.gossip.Sync.Digest;
@@ -85,8 +86,7 @@ showWhoHears(badDay(Mailing::new), badDay(Gossiping::new))
 // also names the node that wrote the value. The higher node id then wins the tie, as with the Lamport clocks of
 // [lesson 15](../1-the-problem/15-time-and-clocks.ipynb).
 //
-// Here is push-pull for a database with a single key. An `Item.Version` holds a number and a node id. Notice that every value
-// goes through `merge`, whether it comes from a client or from another node.
+// Here is push-pull for a database with a single key. An `Item.Version` holds a number and a node id.
 
 // %%
 class Site extends Node<Object> {
@@ -131,8 +131,17 @@ class Site extends Node<Object> {
 }
 
 // %% [markdown]
-// Do we really need the versions? Without the line marked `RULE 1`, a node simply believes whatever it heard last. Let Ann write *milk*,
-// and replace it with *tea* five seconds later.
+// Here `merge` runs on two nodes. Both held *milk* when their link was cut, and Ann has since written *tea*. Reconnect them. Then cut the
+// link again, and write on both sides. Can they still disagree after a merge?
+
+// %%
+writeAndMerge(Site::new, Site::merge, site -> site.version)
+
+// %% [markdown]
+// No, because both nodes pick the same winner. But if both sides wrote, they agree by throwing one write away.
+//
+// Do we really need the versions? Without the line marked `RULE 1`, a node simply believes whatever it heard last. In a cluster of four,
+// let Ann write *milk*, and replace it with *tea* five seconds later.
 
 // %%
 void writeAt(Client client, Duration time, int node, String value) {
@@ -347,16 +356,8 @@ showDeletion(deletion(10))                     // try 18, and 5 for no certifica
 // ## 5 · From one key to many
 //
 // Our `Site` sends its value in every call. With many keys that would be wasteful, because two replicas agree on nearly all of them.
-// Suppose that A is about to call B, and they hold these items:
-//
-// | key | A holds | B holds |
-// |---|---|---|
-// | x | **tea, version 4** | milk, version 2 |
-// | y | bun, version 1 | **cake, version 3** |
-// | z | jam, version 5 | jam, version 5 |
-//
-// Only *tea* and *cake* need to travel, and the versions alone are enough to find that out. So A begins by sending just its keys and their
-// versions, a summary called a **digest**.
+// Below, A and B agree on the key *z*, but A has the newer *x*, and B the newer *y*. Only those two values need to travel, and the versions
+// alone are enough to find that out. So A begins by sending just its keys and their versions, a summary called a **digest**.
 
 // %% tags=["recorded"]
 // Recorded: one exchange between two Gossipers
@@ -426,23 +427,11 @@ grade("30-anti-entropy", Gossiper.class)
 // ## 6 · When to use gossip
 //
 // A node acknowledges a write without asking any other node, so it keeps working even in a partition. But what is that acknowledgement
-// worth? Let Ann write *tea* on one side of a partition, while Bob writes *coffee* on the other.
-
-// %%
-Run<?> conflict(int n) {
-    return cluster(n, Site::new).latency(constant(ms(5)))
-            .client("Ann", ann -> writeAt(ann, seconds(2), 0, "tea"))
-            .client("Bob", bob -> writeAt(bob, seconds(2), n - 1, "coffee"))
-            .partition(seconds(1), seconds(8), 0, 1, n)     // n0, n1 and Ann
-            .run(seconds(14));
-}
-showConflict(conflict(4))
-
-// %% [markdown]
-// Both writes are acknowledged, and for six seconds the two sides disagree. Then the partition heals, and the replicas converge as
-// promised. But they do so by throwing Ann's write away, at the red mark, and she is never told. Neither writer saw the other's value, so
-// both versions have number 1, and *coffee* wins only because n3 comes after n0. Ann would have lost even if she had written five seconds
-// after Bob: the "last" writer need not be the last in time.
+// worth? Go back to the two replicas of section 2, merge them, cut their link, and let Bob write *coffee* before Ann writes *tea*.
+//
+// Both writes are acknowledged, and when the link returns, the replicas converge as promised. But they do so by throwing Ann's write away,
+// and she is never told. Neither writer saw the other's value, so both versions have the same number, and *coffee* wins only because n1
+// comes after n0. The "last" writer need not be the last in time.
 //
 // So gossip fits when there are many nodes, each must be able to carry on alone, and a value that is a few seconds old does no harm. Lists
 // of live nodes, load figures and settings are typical examples. If one central store can serve all the readers, and they can wait while it
@@ -728,6 +717,25 @@ backstop(rumourOnly, withRepair)
 // site, that is cheap: if most sites know the update already, the rumour dies out after a few calls.
 
 // %% [markdown]
+// ### A conflict among four nodes
+//
+// Here is section 6's lost write in a running cluster. Ann writes *tea* on one side of a partition, while Bob writes *coffee* on the other.
+
+// %%
+Run<?> conflict(int n) {
+    return cluster(n, Site::new).latency(constant(ms(5)))
+            .client("Ann", ann -> writeAt(ann, seconds(2), 0, "tea"))
+            .client("Bob", bob -> writeAt(bob, seconds(2), n - 1, "coffee"))
+            .partition(seconds(1), seconds(8), 0, 1, n)     // n0, n1 and Ann
+            .run(seconds(14));
+}
+showConflict(conflict(4))
+
+// %% [markdown]
+// For six seconds the two sides disagree. Then the partition heals, and Ann's write is thrown away, at the red mark. She would have lost
+// even if she had written five seconds after Bob.
+
+// %% [markdown]
 // ### Gossip, one store, or consensus?
 //
 // Come back to this comparison after [lesson 45](../4-consensus/45-raft-log.ipynb). It uses Raft, a consensus algorithm in which a
@@ -974,6 +982,23 @@ distsys.levels.Levels.named("tidying-up")
 //   to its calls. What does a node gain by using the replies?
 // - How long can a node safely stay offline if death certificates are discarded after a week? Add the dormant certificates of the paper's
 //   section 2 to `Expiring`.
+
+// %% tags=["check"]
+{
+    java.util.function.BiFunction<distsys.see.interactive.States, List<String>, String> press = (states, buttons) -> {
+        int state = states.start();
+        for (String button : buttons) {
+            state = states.controls(state).stream().filter(c -> c.name().equals(button)).findFirst().orElseThrow().targets().getFirst();
+        }
+        return states.caption(state).text();
+    };
+    var two = writeAndMerge(Site::new, Site::merge, site -> site.version).states();
+    String merge = "reconnect and merge";
+    assert press.apply(two, List.of(merge)).startsWith("✓ Both hold tea") : press.apply(two, List.of(merge));
+    String clash = press.apply(two, List.of(merge, "cut the link", "Bob writes coffee", "Ann writes tea", merge));
+    assert clash.contains("tea is lost") && clash.contains("n1 wins the tie") : clash;
+    assert press.apply(two, List.of("Ann writes tea", "Bob writes coffee", merge)).contains("coffee is lost") : "the higher number";
+}
 
 // %% tags=["check"]
 {
