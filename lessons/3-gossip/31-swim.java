@@ -211,22 +211,24 @@ whoKnows(cluster(1_000, Swim::new).crash(0, seconds(1)), seconds(12))
 // ## 4 · A slow node needs time to answer
 //
 // Unfortunately, gossip spreads a mistake just as well as the truth. Our 0.77% of false positives sounds small, but ten nodes make 600
-// probes a minute, so four or five of them fail. Worse, a node may pause, say for a long garbage collection, and then no helper can get an
-// ack from it either. Let's freeze n3 for three seconds.
+// probes a minute, so four or five of them fail. Worse, a node may be overloaded, and then no helper gets its ack in time either. Let's
+// delay every message to and from n3. Each bar shows how many nodes have given up on that node. In the grid, each row is one node's list,
+// and an empty cell means *alive*.
 
 // %%
-Cluster<Swim> frozen(int size, Supplier<Swim> node) {
-    return cluster(size, node).seed(1)
-            .fault(new Fault.Pause(seconds(2), seconds(5), 3));    // freezes n3
+Run<Swim> slowed(Options options, int delay) {
+    var slow = new Fault.Slow(seconds(2), seconds(12), 3, ms(delay));
+    return cluster(4, () -> new Swim(options)).seed(1).fault(slow).run(seconds(20));
 }
-// As in our Prober, one failed probe means death, and the dead stay dead
+var delays = List.of(100, 400, 600, 1_000, 3_000, 5_000);
 var noSecondChance = Options.PAPER.withSuspicion(0).withFinalDeath(true);
-var expelled = frozen(4, () -> new Swim(noSecondChance)).run(seconds(8));
-verdictsOnN3(expelled).title("What happens to a node that only pauses?")
+knob("n3's delay (ms)", delays, delay -> whoSuspectsWhom(slowed(noSecondChance, delay),
+        "One failed probe means death, and the dead stay dead.")).at(1_000)
 
 // %% [markdown]
-// By the time n3 wakes up, all three others have declared it dead. A short pause has cost it its membership, and a storage system would now
-// start copying all its data to other nodes.
+// One slow node wrecks the cluster. The others declare n3 dead, so a storage system would start copying all its data. But n3 also gets its
+// acks late, so it declares healthy nodes dead, and gossip spreads that too. Their protests, the diamonds, change nothing. Find the
+// smallest delay that does this, and compare its round trip with the period.
 //
 // So a failed probe should only make the target a **suspect**. Unlike in lesson 14, that is not yet a verdict: a suspect is still a member,
 // and is still probed. The suspicion spreads like any update, so a suspect that is alive will usually learn about it, and can **refute** it
@@ -310,16 +312,17 @@ distsys.levels.Levels.named("last-word")
 // | suspect, 1 | suspect, 1 | a new suspicion, which n3 must refute with incarnation 2 |
 //
 // In effect, all updates are ranked: alive 0 < suspect 0 < alive 1 < suspect 1, and so on. A node keeps the highest that it has seen, so
-// the order of arrival no longer matters. Let's freeze n3 again, now with this rule.
+// the order of arrival no longer matters. Let's slow n3 down again, now with this rule.
 
 // %%
-var survived = frozen(4, Swim::new).run(seconds(8));
-beliefsAboutN3(survived).title("Can n3 refute the suspicion in time?")
+knob("n3's delay (ms)", delays, delay -> whoSuspectsWhom(slowed(Options.PAPER, delay),
+        "A suspect has 6 s to refute the suspicion.")).at(1_000)
 
 // %% [markdown]
-// This time the others only suspect n3. When it wakes up, it answers with *alive, 1*, and all three believe it.
+// Probes still fail, but now they only raise suspicions. At each diamond, a suspect answers with a higher number, and the suspicion
+// fades as that answer spreads. Raise the delay until a refutation comes too late. Which node is declared dead first, and by whom?
 //
-// How long should they wait for that? A longer timeout saves more slow nodes, but it also keeps crashed ones on the list for longer. It
+// So how long should a node wait? A longer timeout saves more slow nodes, but it also keeps crashed ones on the list for longer. It
 // should grow with log n, because gossip has to carry the suspicion to the suspect, and the refutation back.
 //
 // ### Stage 2: refute
@@ -339,20 +342,9 @@ grade("31-belief", MyBelief.class)
 // Consul and our `Swim` are more forgiving, and let a higher incarnation beat even a death. When the restarted node pings a member, the ack
 // tells it that it is considered dead, and it can refute that.
 //
-// But there is a catch. After its pause, n3 is in incarnation 1, so when it crashes, it is declared *dead, 1*. It then restarts with no
-// memory, in incarnation 0. If it just added one, it would announce *alive, 1*, which loses to *dead, 1*. It has to go above the number
-// that it *hears*.
-
-// %%
-// After its pause, n3 crashes at 10 s, and restarts at 22 s
-var back = frozen(4, Swim::new).crash(3, seconds(10), seconds(22)).run(seconds(28));
-beliefsAboutN3(back).between(seconds(8), seconds(28))
-        .title("Can a node that has lost its memory come back?")
-
-// %% [markdown]
-// At first the others suspect n3, just as they did during its pause. But this time no refutation comes, so after the timeout, here 6 s, the
-// suspicion turns into *dead, 1*. Soon after its restart, n3 hears this and jumps from incarnation 0 straight to 2, so the others take it
-// back.
+// But there is a catch. Suppose that n3 has refuted one suspicion before it crashes, so that it is declared *dead, 1*. It then restarts
+// with no memory, in incarnation 0. If it just added one, it would announce *alive, 1*, which loses to *dead, 1*. It has to go above the
+// number that it *hears*, straight to 2.
 //
 // ### Stage 3: rejoin
 //
@@ -467,9 +459,9 @@ grade("31-belief", MyBelief.class)
 // %% [markdown]
 // ## The next problem
 //
-// Our faults were mild: a broken link, a short pause, one crash. In production, a cable may be out for a whole minute, or an overloaded
-// node may accuse one healthy member after another. Is SWIM enough to keep a cluster together then?
-// [Lesson 32](32-memberlist-and-serf.ipynb) tests Consul's SWIM library against both.
+// Our faults were mild: a broken link, a slow node, one crash. In production, the cable between two racks may be out for a whole minute,
+// and each side then declares the other dead. Do they find each other again when it is back? [Lesson 32](32-memberlist-and-serf.ipynb) puts
+// that to Consul's SWIM library.
 
 // %% [markdown]
 // ## Going further
@@ -523,6 +515,25 @@ falsePositiveChart(lossRate, List.of(0, 1, 2, 3), k -> falsePositives(lossRate, 
 }
 
 // %% [markdown]
+// ### A pause, a crash and a restart
+//
+// Here is section 6's story with its incarnation numbers. First n3 freezes from 2 s to 5 s, say for a long garbage collection, and refutes
+// the suspicion with *alive, 1*. The picture begins after that.
+
+// %%
+Cluster<Swim> frozen(int size, Supplier<Swim> node) {
+    return cluster(size, node).seed(1)
+            .fault(new Fault.Pause(seconds(2), seconds(5), 3));    // freezes n3
+}
+// After its pause, n3 crashes at 10 s, and restarts at 22 s
+var back = frozen(4, Swim::new).crash(3, seconds(10), seconds(22)).run(seconds(28));
+beliefsAboutN3(back).between(seconds(8), seconds(28))
+        .title("Can a node that has lost its memory come back?")
+
+// %% [markdown]
+// The others suspect n3, and no refutation comes, so after the timeout, here 6 s, the suspicion turns into *dead, 1*. Soon after its
+// restart, n3 hears this and jumps from incarnation 0 straight to 2, so the others take it back.
+//
 // ### The paper's protocol in Java
 //
 // Let's add suspicion and piggybacking to `Prober`, this time with the paper's rule that a death is final. A refutation travels like
@@ -649,7 +660,7 @@ System.out.println("Healthy nodes declared dead without suspicion: "
 // slower to be declared. Suspicion does not remove false positives altogether: a node that pauses for longer than the timeout is declared
 // dead, and under the paper's rules it can only rejoin under a new identity.
 //
-// What if nodes believe whatever they heard last, as in section 5's puzzle? Here is the pause of section 4, with ten nodes. The call to
+// What if nodes believe whatever they heard last, as in section 5's puzzle? Here is the same pause, with ten nodes. The call to
 // `at` opens the picture at 12 s.
 
 // %%
@@ -745,16 +756,25 @@ assert freeze().run(seconds(22)).node(0).dead.contains(NodeId.of(3)) : "n3 survi
     NodeId n2 = NodeId.of(2), n3 = NodeId.of(3);
     assert brokenLink(Pinger::new).node(0).dead.contains(n2) : "n2 survives without helpers";
     for (int i = 0; i < 2; i++) {
-        assert expelled.node(i).status(n3) == Status.DEAD : "a pause is fatal without suspicion";
         assert refuted.node(i).belief(n3).equals(new Belief(Status.ALIVE, 1, n3)) && refuted.node(i).status(n2) == Status.DEAD : i;
         assert back.node(i).belief(n3).equals(new Belief(Status.ALIVE, 2, n3)) : back.node(i).beliefs();
     }
     for (int i = 0; i < 3; i++) {
-        assert frozen(4, () -> new Swim(noSecondChance)).run(ms(4_999)).node(i).status(n3) == Status.DEAD : "dead before it wakes up";
         assert frozen(4, Swim::new).run(ms(4_999)).node(i).status(n3) == Status.SUSPECT : "only suspected";
-        assert survived.node(i).belief(n3).equals(new Belief(Status.ALIVE, 1, n3)) : survived.node(i).beliefs();
+        assert frozen(4, Swim::new).run(seconds(8)).node(i).belief(n3).equals(new Belief(Status.ALIVE, 1, n3)) : "refuted";
     }
-    assert verdictsOnN3(expelled).text().contains("too late") && beliefsAboutN3(survived).text().contains("answers: alive, 1") : "callouts";
+    for (int delay : delays) {                     // every position of both knobs
+        var harsh = slowed(noSecondChance, delay);
+        assert IntStream.range(0, 3).allMatch(i -> harsh.node(i).status(n3) == Status.DEAD) == delay > 500 : delay;
+        assert harsh.node(3).alive().size() < 3 == delay > 500 : "n3 gives up on healthy nodes at " + delay;
+        assert harsh.node(2).status(NodeId.of(0)) == Status.DEAD == delay > 500 : "and is believed at " + delay;
+        var patient = slowed(Options.PAPER, delay);
+        assert whoSuspectsWhom(harsh, "").text().contains(delay < 500 ? "no node is accused" : "are declared dead") : delay;
+        assert whoSuspectsWhom(patient, "").text()
+                .contains(delay < 500 ? "no node is accused" : delay <= 1_000 ? "refuted in time" : "are declared dead") : delay;
+        assert patient.node(3).incarnation() > 0 == delay > 500 && patient.nodes().stream().allMatch(s -> s.alive().size() == 4) : delay;
+    }
+    assert beliefsAboutN3(back).text().contains("answers: alive, 2") : "the callout";
     assert back.spans("incarnation").stream().filter(span -> span.node().equals(n3)).map(span -> span.get("incarnation")).toList()
             .equals(List.of("0", "1", "0", "2")) : "from 0 straight to 2";
     long[] timeouts = Stream.of(back, refuted).mapToLong(run -> run.trace().ofKind(Kind.FIRE).stream()

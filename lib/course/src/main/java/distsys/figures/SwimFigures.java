@@ -17,6 +17,7 @@ import distsys.algo.swim.Status;
 import distsys.algo.swim.Swim;
 import distsys.model.NodeId;
 import distsys.run.Fault;
+import distsys.see.Beliefs;
 import distsys.see.Chart;
 import distsys.see.Shown;
 import distsys.see.StateTimeline;
@@ -151,10 +152,27 @@ public final class SwimFigures {
                 .title("News of a crash spreads inside pings and acks");
     }
 
-    /** The callout is at n3's latest refutation. */
-    private static StateTimeline barsAboutN3(Run<Swim> run, String label) {
+    /** Who suspects whom while n3 is slow. The grid opens at 12 s, when the slowness ends. */
+    public static Beliefs whoSuspectsWhom(Run<Swim> run, String rule) {
+        String title = everBelieves(run, Status.DEAD)
+                ? "One node is slow, and running nodes are declared dead"
+                : everBelieves(run, Status.SUSPECT)
+                        ? "One node is slow, but every suspicion is refuted in time"
+                        : "Every ack still comes in time, so no node is accused";
+        return run.beliefs().at(seconds(12)).title(title)
+                .subtitle("n3 is slow from 2 s to 12 s, and the top slider sets how slow. " + rule);
+    }
+
+    private static boolean everBelieves(Run<Swim> run, Status status) {
+        return run.spans("beliefs").stream()
+                .anyMatch(span -> String.valueOf(span.get("beliefs")).contains(status.name()));
+    }
+
+    /** What each node believes about n3, with a callout at its latest refutation. */
+    public static StateTimeline beliefsAboutN3(Run<Swim> run) {
         NodeId n3 = NodeId.of(3);
-        var bars = run.timeline().states(label)
+        var bars = run.timeline()
+                .states("{beliefs.n3.status}, {beliefs.n3.incarnation} | ALIVE, {incarnation}")
                 .tone("good", "ALIVE").tone("wait", "SUSPECT").tone("down", "DEAD")
                 .subtitle("each bar shows what that node believes about n3");
         Span latest = run.spans("incarnation").stream().filter(span -> span.node().equals(n3))
@@ -165,17 +183,6 @@ public final class SwimFigures {
             return bars.violation(refutes, "n3 protests, but too late");
         }
         return bars.mark(refutes, "n3 answers: alive, " + latest.get("incarnation"));
-    }
-
-    /** What each node believes about n3. */
-    public static StateTimeline verdictsOnN3(Run<Swim> run) {
-        return barsAboutN3(run, "{beliefs.n3.status} | ALIVE");
-    }
-
-    /** The same, with incarnation numbers. */
-    public static StateTimeline beliefsAboutN3(Run<Swim> run) {
-        return barsAboutN3(run,
-                "{beliefs.n3.status}, {beliefs.n3.incarnation} | ALIVE, {incarnation}");
     }
 
     /** The percentage of false positives by the number of helpers, beside the formula's. */
