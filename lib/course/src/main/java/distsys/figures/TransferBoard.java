@@ -179,7 +179,7 @@ public final class TransferBoard {
         if (hidden.isEmpty()) card.status("showing", "green");
         else card.status("hiding", "orange");
         for (String key : KEYS) card.row("shows " + key, balance(server.shown().get(key)));
-        card.row("hides", hidden);
+        card.row("hides", hidden.size() == KEYS.size() ? "both" : hidden);
         if (server.complete() == null) return;
         card.row("reports", server.complete().getOrDefault(TRANSFER, Set.of()).size() + " of 2");
     }
