@@ -314,9 +314,8 @@ grade("59-failover", MyController.class)
 // So far, the silent primary really was dead. But as [lesson 14](../1-the-problem/14-failure-modes.ipynb) showed, a crashed server, a slow
 // server and a broken link all look the same from outside.
 //
-// Let's see how `Hasty` copes with a broken link. This time n1 stays alive, and can still reach Ann and n3, but neither the controller nor
-// n2. Ann writes A early on, and B just before the controller times out. A write is *lost* if it was acknowledged, but the
-// newest primary lacks it.
+// This time n1 stays alive, and can still reach Ann and n3, but neither the controller nor n2. Ann writes A early on, and B just before
+// `Hasty` times out. A write is *lost* if it was acknowledged, but the newest primary lacks it.
 
 // %%
 List<String> lost(List<Node<?>> nodes) {
@@ -393,8 +392,6 @@ drawFailover(fenced, lost(fenced.nodes()))
 // Follow n3 again. This time the fence arrives before B, so n3 refuses n1, and Ann is never told that B is safe. And because n3 reports one
 // entry and n2 none, it is n3 that is promoted, and passes A on to n2. Write B is gone, but no promise was broken.
 //
-// *Try it:* send B at 285 ms, so that it reaches n3 just before the fence. It is then acknowledged, and it survives.
-//
 // Couldn't n1 just check before each write that it is still the primary, or still holds a lease? No: it might pause between the check and
 // the write, say for garbage collection, and wake up after the failover. The check belongs where the write *arrives*. A growing number that
 // the receiver checks, like our epoch, is called a **fencing token**. It can protect any shared resource, such as a disk, from a former
@@ -403,7 +400,7 @@ drawFailover(fenced, lost(fenced.nodes()))
 // %% [markdown]
 // ### How many must be fenced?
 //
-// Must the controller always wait for every backup? Let's give n1 four of them, and let it wait until several have stored a write.
+// Let's give n1 four backups, and have it wait until several of them have stored a write.
 
 // %%
 var howMany = "n1 acknowledges a write once two of its four backups have it. "
@@ -576,9 +573,10 @@ distsys.levels.Levels.named("the-longer-log")
 //
 // The fence protects acknowledged writes, but it leaves four problems open.
 //
-// **Ann may not know what became of a write.** We saw that B survives if it reaches n3 just before the fence, and vanishes if it comes just
-// after. If Ann gets no answer, she cannot tell which happened, so she retries. The servers therefore need the duplicate filter of
-// [lesson 13](../1-the-problem/13-rpc-and-threads.ipynb), with the request ids in the log, so that the new primary knows them too.
+// **Ann may not know what became of a write.** In section 5, B arrived just after the fence, and vanished. *Try it:* send B at 285 ms, so
+// that it reaches n3 just before the fence, and it survives. If Ann gets no answer, she cannot tell which happened, so she retries. The
+// servers therefore need the duplicate filter of [lesson 13](../1-the-problem/13-rpc-and-threads.ipynb), with the request ids in the log,
+// so that the new primary knows them too.
 //
 // **Reads can be stale.** Suppose that Ann reads from n1 after the failover. No backup is involved, so none can object, and she gets old
 // data. To prevent that, a primary can check before each answer that its epoch is still current, by asking as many backups as a write

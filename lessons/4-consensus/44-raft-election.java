@@ -418,9 +418,9 @@ lastElection(blind)
 // Replay the election with this rule. Ann's write is committed, so a majority holds it, namely n1 and n2. A winner needs a majority too, so
 // n0 needs one of those two, and both refuse.
 //
-// Overlapping majorities have saved us again. Every majority of voters includes a server that holds the committed entry, and that server
-// refuses a candidate whose log is behind its own. So every later leader has every committed entry, which is called **leader
-// completeness**. Lesson 45 shows when comparing only the *last* entries is enough for this.
+// In general, every majority of voters includes a server that holds the committed entry, and that server refuses a candidate whose log is
+// behind its own. So every later leader has every committed entry, which is called **leader completeness**. Lesson 45 shows when comparing
+// only the *last* entries is enough for this.
 
 // %% [markdown]
 // ### Stage 3: compare logs
