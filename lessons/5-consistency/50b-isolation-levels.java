@@ -11,6 +11,8 @@
 // %% tags=["setup"]
 import static distsys.Lab.*;
 import static distsys.figures.IsolationFigures.*;
+import static distsys.figures.TransactionBars.*;
+import static distsys.figures.TransactionExample.*;
 import distsys.algo.consistency.*;
 import distsys.algo.store.*;
 import distsys.algo.store.Customer.Habit;
@@ -66,16 +68,17 @@ twoDeposits()
 // a and b hold 50 each. Ann moves 10 from a to b, while Bob adds up the two balances. He reads a before her transfer, and b after it.
 
 // %% jupyter={"source_hidden": true}
-// Drawing: read skew
-readSkew()
+// Drawing: Bob's count, to drag across Ann's transfer
+dragBob(List.of(TRANSFER), LATEST_COMMIT)
 
 // %% [markdown]
 // To the database, each account is a key (in SQL, a row). Bob has seen one key from before Ann's commit and another from after it, an
-// anomaly called **read skew** (which has nothing to do with clock skew).
+// anomaly called **read skew** (which has nothing to do with clock skew). *Try it:* drag him to where his total is right, and see which
+// arrow disappears.
 //
-// Now try to put the two transactions in order. Bob saw the 60 that Ann wrote, so he must come *after* her. But his first read saw a 50
-// that she then replaced, so he must come *before* her. Each such constraint is a **dependency**. If we think of every committed write as
-// creating a new **version** of its key, there are three kinds:
+// The arrows come from trying to put the two transactions in order. When Bob counts 110, he has seen the 60 that Ann wrote, so he must come
+// *after* her. But his first read saw a 50 that she then replaced, so he must come *before* her. Each such constraint is a **dependency**.
+// If we think of every committed write as creating a new **version** of its key, there are three kinds:
 //
 // | what happened | why A must come before B | name |
 // |---|---|---|
@@ -96,7 +99,7 @@ dependencies(audit, Model.SERIALIZABLE)
 
 // %% [markdown]
 // The grey arrows only say that the bank opened the accounts first. The red ones are the two that we found, and they form a *cycle*: a path
-// that returns to its start. No order can respect all the arrows of a cycle. *Try it:* let Bob read 50 from b, and the cycle is gone.
+// that returns to its start. No order can respect all the arrows of a cycle.
 //
 // And if there is no cycle? Then some box has no incoming arrow. Run that transaction first, remove its box, and repeat, and every read
 // will get the same version as before. That gives us our test: **if the graph has no cycle, the history is serializable**, provided that
@@ -284,47 +287,25 @@ class Database {
 }
 
 // %% [markdown]
-// Let's replay Bob's count on it. We choose only the order of the steps, the *schedule*. The database decides what each read returns, and
-// who commits.
+// Let's run Bob's count on it. You choose only when his steps happen. The database decides what each read returns, and who commits.
 
 // %%
 Driver<?> driver(Database db) {                        // calls db for each step
     return new Driver<>(db::begin, db::read, db::write, db::commit);
 }
-History play(Database db, String schedule) { return driver(db).play(schedule); }
-StateTimeline showSchedule(Database db, String schedule) {
-    return driver(db).draw(schedule, db.versions);
-}
-
-// %%
-var auditSteps = """
-        setup: write a 50, write b 50, commit
-        Bob: read a
-        Ann: read a, read b, write a 40, write b 60, commit
-        Bob: read b, commit
-        """;
-showSchedule(new Database(), auditSteps)
+var snapshots = new IsolationLevel("snapshot isolation", () -> driver(new Database()));
+dragBob(List.of(TRANSFER, DEPOSITS), LATEST_COMMIT, snapshots)
 
 // %% [markdown]
-// Look at Bob's last read. Ann has already committed 60, but he gets the 50 from his snapshot, so his total is right and neither of them
-// had to wait. Read skew cannot happen, because all of Ann's writes share one commit time: a snapshot contains all of them or none.
+// Look at Bob's second read. Ann has already committed 60, but he gets the 50 from his snapshot, so his total is right and neither of them
+// had to wait. Wherever you drag him, there is no read skew, because all of Ann's writes share one commit time: a snapshot contains all of
+// them or none.
 //
-// A snapshot alone would not save the two deposits, though, since both would still read 100. That is what rule 2 is for.
-
-// %%
-var depositSteps = """
-        setup: write cash 100, commit
-        Ann: read cash
-        Bob: read cash
-        Ann: write cash 110, commit
-        Bob: write cash 120, commit
-        """;
-showSchedule(new Database(), depositSteps)
-
-// %% [markdown]
-// Bob's commit finds a version of `cash` that is later than his snapshot, so he aborts. His application must run the whole transaction
-// again, and this time it will read 110 and write 130. *Try it:* delete one `RULE` line, and run the cells from `Database` onwards. Which
-// anomaly returns?
+// Now switch to the deposits. A snapshot alone would not save them, since both still read 100. That is what rule 2 is for: Bob's commit
+// finds a version of `cash` that is later than his snapshot, so he aborts. His application must run the whole transaction again. Drag him
+// past Ann's commit, and you see that second attempt read 110 and write 130.
+//
+// *Try it:* delete one `RULE` line, and run the cells from `Database` onwards. Which anomaly returns?
 //
 // <details><summary>Answer</summary>
 //
@@ -334,14 +315,7 @@ showSchedule(new Database(), depositSteps)
 // ### Stage 2: snapshots
 //
 // Add a history that keeps `read-committed` and breaks `snapshot-isolation`. What can a transaction that sees only committed values still
-// get wrong? Write a history as in stage 1, with each transaction in one piece, a result for every read, and no `commit`. Compare:
-//
-// ```text
-// a schedule (not accepted)     its history (what you write)
-// Ann: read x                   Ann: read x nothing | Bob: write y 1
-// Bob: write y 1, commit
-// Ann: commit
-// ```
+// get wrong? Write a history as in stage 1, with each transaction in one piece, a result for every read, and no `commit`.
 
 // %%
 grade("50-separations", MySeparations.class)
@@ -366,31 +340,25 @@ var question = "Snapshot isolation: each operator checks both servers, "
 predict(question, "", "neither", "only the first", "both")
 
 // %% [markdown]
-// ### The schedule, on our database
+// ### The operators, on our database
 //
-// Both operators read before either of them writes.
-//
-// <!-- reveal -->
+// Each reads s1 and s2, and writes 0 only if the other's server is up. At first, both read before either of them commits.
 
-// %%
-var maintenance = """
-        setup: write s1 1, write s2 1, commit
-        Ann: read s1, read s2
-        Bob: read s1, read s2
-        Ann: write s1 0, commit
-        Bob: write s2 0, commit
-        """;
-var skew = play(new Database(), maintenance);      // the resulting history
-dependencies(skew, Model.SERIALIZABLE, Model.SNAPSHOT_ISOLATION)
+// %% jupyter={"source_hidden": true}
+// Drawing: the two operators, under snapshot isolation
+dragBob(List.of(OPERATORS), snapshots)
+
+// %% [markdown]
+// Drag Bob to either side. How far must he go before one of the operators notices the other?
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from that history
-reveal(question, whoCommits(skew))
+reveal(question, whoCommits(overlapping(OPERATORS, snapshots)))
 
 // %% [markdown]
-// Both commit, and both servers are down. Rule 2 saw no conflict, because it compares only the keys that transactions *write*, and these
-// differ. But look at the red arrows: each operator changed the very value on which the other had based the decision. So snapshot isolation
-// is not serializable.
+// Unless one commits before the other reads, both take their servers down. Rule 2 sees no conflict, because it compares only the keys that
+// transactions *write*, and these differ. But look at the red arrows: each operator changed the very value on which the other had based the
+// decision. So snapshot isolation is not serializable.
 //
 // <!-- end of reveal -->
 //
@@ -427,12 +395,18 @@ class Validating extends Database {
         return super.mayCommit(txn);
     }
 }
-showSchedule(new Validating(), maintenance)
+
+// %%
+var validated = new IsolationLevel("serializable", () -> driver(new Validating()));
+dragBob(List.of(OPERATORS, TRANSFER, DEPOSITS), LATEST_COMMIT, snapshots, validated)
 
 // %% [markdown]
-// Bob aborts, because s1 has changed since he read it, and so s2 stays up. Why does this work in general? A writer that passes the test
-// would have read the same values at the moment of its commit, so it might as well have run entirely at that moment. A transaction that
-// only reads has in effect run at the moment of its snapshot. Sort the transactions by those moments, and you have the one-at-a-time order.
+// Bob aborts, because s1 has changed since he read it, and so s2 stays up. *Try it:* at each level, which stories can you drag into a
+// cycle?
+//
+// With validation, there are none. A writer that passes the test would have read the same values at the moment of its commit, so it might
+// as well have run entirely at that moment. A transaction that only reads has in effect run at the moment of its snapshot. Sort the
+// transactions by those moments, and you have the one-at-a-time order.
 //
 // No reader has to wait, but frequent conflicts mean many retries. Some of them are needless, because we abort for a single `rw` arrow,
 // which is not yet a cycle. A refinement, [serializable snapshot isolation](#Serializable-snapshot-isolation) (SSI), has fewer needless
@@ -586,6 +560,29 @@ grade("50-separations", MySeparations.class)
 
 // %% [markdown]
 // ## Going further
+
+// %% [markdown]
+// ### Write your own schedule
+//
+// The order of all transactions' steps is called a *schedule*. Here are the two operators as one. Change it, or add a third client, and the
+// database will decide what each read returns and who commits.
+
+// %%
+History play(Database db, String schedule) { return driver(db).play(schedule); }
+StateTimeline showSchedule(Database db, String schedule) {
+    return driver(db).draw(schedule, db.versions);
+}
+
+// %%
+var maintenance = """
+        setup: write s1 1, write s2 1, commit
+        Ann: read s1, read s2
+        Bob: read s1, read s2
+        Ann: write s1 0, commit
+        Bob: write s2 0, commit
+        """;
+var skew = play(new Database(), maintenance);      // the resulting history
+showSchedule(new Validating(), maintenance)
 
 // %% [markdown]
 // ### More about graphs, snapshots and locks
@@ -927,6 +924,38 @@ tested
 // - M. Kleppmann, *Designing Data-Intensive Applications*, first edition, chapter 7.
 // - Make `Validating` catch the phantom: record the prefix of each search, and check at commit whether any key with that prefix has
 //   changed.
+
+// %% tags=["check"]
+String auditSteps = """
+        setup: write a 50, write b 50, commit
+        Bob: read a
+        Ann: read a, read b, write a 40, write b 60, commit
+        Bob: read b, commit
+        """, depositSteps = """
+        setup: write cash 100, commit
+        Ann: read cash
+        Bob: read cash
+        Ann: write cash 110, commit
+        Bob: write cash 120, commit
+        """;
+
+// %% tags=["check"]
+{
+    var picture = dragBob(List.of(OPERATORS, TRANSFER, DEPOSITS), LATEST_COMMIT, snapshots, validated).states();
+    var says = new ArrayList<List<String>>();                // for each story and level, the captions from left to right
+    for (int story : picture.controls(picture.start()).get(0).targets()) for (int level : picture.controls(story).get(1).targets()) {
+        says.add(picture.controls(level).get(2).targets().stream().map(state -> picture.caption(state).text()).toList());
+    }
+    var marks = says.stream().map(row -> row.stream().map(text -> text.substring(0, 1)).collect(Collectors.joining())).toList();
+    String never = "✓✓✓✓✓✓✓✓✓", ifOverlapping = "✓✓✗✗✗✗✓✓✓";
+    assert marks.equals(List.of(ifOverlapping, ifOverlapping, never, "✓✓✓✓✗✗✓✓✓", never, never, ifOverlapping, never, never)) : marks;
+    for (var row : says) for (String text : row) assert text.contains(", but ") == text.startsWith("✗") : "a cycle is drawn: " + text;
+    assert says.get(1).get(5).contains("both servers are down") && says.get(2).get(5).contains("aborts Bob") : says;
+    assert says.get(3).get(5).contains("Bob counts 110") && says.get(4).stream().allMatch(text -> text.contains("Bob counts 100")) : says;
+    assert says.get(6).get(5).contains("is 120. Bob overwrote Ann’s write of cash (ww), but Bob missed") : says.get(6);
+    assert says.get(7).get(5).contains("aborts Bob") && says.get(7).getLast().contains("the balance is 130") : says.get(7);
+    assert whoCommits(overlapping(OPERATORS, snapshots)).equals("both");
+}
 
 // %% tags=["check"]
 {

@@ -86,16 +86,6 @@ public final class IsolationFigures {
                 .mark(atStep(5), "wipes out Ann’s deposit").tone("harm", "write cash = 120");
     }
 
-    /** Bob adds up two accounts during a transfer. */
-    public static StateTimeline readSkew() {
-        var steps = List.of("Bob: read a → 50", "Ann: read a → 50", "Ann: read b → 50",
-                "Ann: write a = 40", "Ann: write b = 60", "Ann: commit", "Bob: read b → 60",
-                "Bob: commit");
-        return stepByStep("Bob counts 110, although the bank always holds 100",
-                "Ann moves 10 from a to b", steps)
-                .mark(atStep(7), "adds the new b to the old a").tone("harm", "read b → 60");
-    }
-
     /** Bob reads a write that is later undone. */
     public static StateTimeline dirtyRead() {
         var steps = List.of("Ann: write cash = 900", "Bob: read cash → 900", "Ann: abort",
