@@ -3,45 +3,105 @@
 //
 // **How can a table that changes all the time be kept in files that we never overwrite?**
 //
-// Ann's shop keeps its prices in a table. GFS would store them safely, but it is built for appending to huge files, not for changing one
-// price. So her server collects changes in memory, and now and then *flushes* them to a new file.
+// Google kept billions of web pages in GFS, which is built for appending to huge files. But pages change one at a time, and programs want
+// to look up just one. So Google built **Bigtable** on top of GFS: a table of rows, sorted by key, in which any row can be read or changed
+// in milliseconds. Our table is smaller. It holds the prices in Ann's shop.
 
 // %% tags=["setup"]
 import static distsys.Lab.*;
 import static distsys.figures.BigtableFigures.*;
+import static distsys.figures.TabletButtons.*;
 import distsys.algo.bigtable.*;
 import distsys.run.Fault;
 
 lesson("23-bigtable", "0.1")
 
-// %% tags=["recorded"]
-// Recorded: a server that saves its table only now and then
-play(() -> new Flushing() {
-    @Override protected void write(Version version) { memory.put(version.key(), version); }
-}, "set lamp 30", "flush", "set lamp 45", "crash", "read lamp").picture()
-        .title("Ann raised the price to 45, but the lamp sells for 30")
+// %% jupyter={"source_hidden": true}
+// Drawing: the architecture, and one write
+wholeTable()
 
 // %% [markdown]
-// The first lane shows what happens, and the others show what the server has stored. The new price was only in
-// memory, so the crash erased it. We cannot write a new file for every change: there would soon be millions.
+// Bigtable shards the table into **tablets**, which are ranges of neighbouring rows. A **master** assigns each tablet to one *tablet
+// server*, and a tablet that grows too large is split in two. Clients [look up a row's server](#Finding-a-row) without the
+// master, and talk to that server directly.
 //
-// Google had this problem with billions of web pages, and built **Bigtable**. We will build one of its servers, failure by failure, and
-// then spread the table over many.
+// The servers keep all their files in GFS. So how does s2 change the price of one lamp, if all it can do is append?
 //
 // | | |
 // |---|---|
 // | **Time** | @reading · exercise 35–70 min · the assigned reading 90 min |
 // | **Needs** | [13](../1-the-problem/13-rpc-and-threads.ipynb): disks and `sync` · [20](20-google-file-system.ipynb): GFS, shards and leases |
-// | **Goals** | write a log-structured store that survives a crash at any moment; explain how Bigtable finds a row, and how it replaces a server |
+// | **Goals** | write a log-structured store that survives a crash at any moment; explain how Bigtable reads, deletes and replaces a server |
 // | **Assumptions** | *nodes:* crash, even in the middle of a method · *files:* each unsynced record may or may not survive · *network:* may partition · *timing:* clocks run at the same rate |
 
 // %% [markdown]
-// ## 1 · Append every change
+// ## 1 · Inside a tablet
 //
-// Appending is cheap, so the server appends each change to a file, the **commit log**, before it acknowledges it. Searching that log for
-// every read would be slow. The server therefore also keeps the newest version of each key in a sorted map in memory, the **memtable**.
+// The server could keep the prices in memory, but a crash would erase them. It could write a new file for every change, but there would
+// soon be millions. So it combines three places:
 //
-// Bigtable calls a piece of a table a *tablet*; for now, Ann has only one.
+// - It appends each change to one file, the **commit log**, before it acknowledges it. Only a server that restarts ever reads the log.
+// - It also puts the change into the **memtable**, a sorted map in memory, where reads can find it quickly.
+// - When the memtable is full, it **flushes** it to a new file, and starts again with an empty memtable and log. Such a file is an
+//   **SSTable**: it is sorted by key, and never changes.
+//
+// A key can now be in several places. So a read searches from the newest to the oldest, and stops at the first record that it finds.
+//
+// That takes care of changing a price. But how would you delete one? Suppose that the server flushes after some writes, and again after
+// deleting them.
+
+// %%
+var question = "A thousand values are written, then all are deleted. "
+        + "How many records are on the disk?";
+predict(question, "", "none", "1,000", "2,000")
+
+// %% [markdown]
+// Here is Ann's tablet after two flushes. File 1 still says that the lamp costs 30, but the read never gets that far. Try three things:
+//
+// 1. Press **put lamp**, **crash** and **restart**. Where does the new price survive?
+// 2. Press **delete lamp** and **flush**, and count the lamp's records.
+// 3. Press **merge**, which rewrites everything as one new file.
+
+// %% tags=["recorded"]
+// Recorded: every state of the server that we build below
+var tablet = oneTablet(Merging::new);
+{
+    var states = tablet.states();
+    Function<String, String> after = presses -> {
+        int state = states.start();
+        for (String press : presses.split(", ")) {
+            state = states.controls(state).stream().filter(c -> c.name().equals(press)).findFirst().orElseThrow().targets().getFirst();
+        }
+        return states.description(state) + " " + states.caption(state).text();
+    };
+    assert states.caption(states.start()).text().matches("✓ The lamp costs 45.*file 2.*");
+    assert after.apply("put lamp, crash").matches("log: rug 80, lamp 50. memtable .crashed.: nothing.*") : after.apply("put lamp, crash");
+    assert after.apply("put lamp, crash, restart").contains("✓ The lamp costs 50");
+    assert after.apply("delete lamp, flush").matches(".*file 3: lamp ×.*lamp 45.*lamp 30.*✓ The lamp is not for sale.*");
+    assert after.apply("put lamp, crash, restart, delete lamp, flush, merge").matches(".*file 4: mug 5, rug 80; no lamp here. ✓ The lamp is not for sale.*");
+}
+tablet
+
+// %% [markdown]
+// Was your guess right?
+
+// %% jupyter={"source_hidden": true}
+// The answer to the prediction: two records for each key
+reveal(question, "2,000")
+
+// %% [markdown]
+// Deleting *adds* a record for each key.
+//
+// <!-- end of reveal -->
+//
+// The old prices are in files that we cannot edit, so the server can only hide them. It writes a record that says "deleted", called a
+// **tombstone**, which the read finds first. The space comes back only with a merge.
+//
+// A store made of a log, a memtable and merged SSTables is a **log-structured merge tree**, or **LSM tree**. The databases Cassandra,
+// LevelDB and RocksDB store their data this way too. Let's build it, one button at a time.
+//
+// ## 2 · Put, crash and restart
+//
 // The library's `Tablet` is a node that turns requests into calls of `write` and `read`, and calls `recover` whenever it starts. Our
 // `Blank` adds the memtable, a `TreeMap` named `memory`. A `Version` is one change: a key and its new value. The node's disk, `files()`,
 // plays the part of GFS.
@@ -65,12 +125,10 @@ class Logged extends Blank {
         return found;
     }
 }
-// Our helper play takes these steps, one after the other. Try your own.
-play(Logged::new, "set lamp 30", "set lamp 45", "crash", "read lamp").picture()
 
 // %% [markdown]
-// The server *replays* the log, and the price of 45 survives. Why does `load` test for `null`? A crash before a `sync` can leave a hole:
-// the file has grown, but the record never arrived. That write was not acknowledged, so we can skip it.
+// After a crash, `recover` *replays* the log. Why does `load` test for `null`? A crash before a `sync` can leave a hole: the file has
+// grown, but the record never arrived. That write was not acknowledged, so we can skip it.
 
 // %% [markdown]
 // ### Your turn: the files of a tablet
@@ -159,14 +217,10 @@ class MyTablet extends Tablet {
 grade("23-tablet", MyTablet.class)
 
 // %% [markdown]
-// ## 2 · Memory fills up
+// ## 3 · Flush and delete
 //
-// As the shop grows, the table no longer fits in memory, and replaying the log takes ever longer. One step cures both. When the memtable
-// is full, the server writes it to a new file, and starts again with an empty memtable and log. This is a **flush**, or **minor
-// compaction**. The file is an **SSTable**: it is sorted by key, and never changes.
-//
-// A key can now be in several places. So a read searches from the newest place to the oldest, and stops at the first version that it
-// finds.
+// As the shop grows, the table no longer fits in memory, and replaying the log takes ever longer. A flush cures both. The paper calls it a
+// **minor compaction**, so our method is `minor`. And `read` now descends through the files, as it did in the picture.
 
 // %%
 class Flushing extends Logged {
@@ -194,16 +248,10 @@ class Flushing extends Logged {
         return null;
     }
 }
-play(Flushing::new, "set mug 5", "set lamp 30", "flush", "set lamp 45", "flush",
-        "read lamp", "read mug").picture()
 
 // %% [markdown]
-// File 1 still says that the lamp costs 30, but the read stops at file 2. We have changed a price without changing a file. For the mug,
-// the read has to go on to file 1.
-//
-// ## 3 · A deleted row comes back
-//
-// Ann stops selling the lamp. The obvious way to delete it is to remove it from the memtable.
+// `Flushing` needs no code for deleting, because a tombstone is a `Version` like any other. But why keep it in the memtable? It seems
+// tidier to remove the key. Our helper `play` takes any steps that you give it, so let's try.
 
 // %%
 class Removing extends Flushing {
@@ -215,31 +263,8 @@ class Removing extends Flushing {
 play(Removing::new, "set lamp 30", "flush", "delete lamp", "read lamp").picture()
 
 // %% [markdown]
-// The lamp is still for sale. The log has the deletion, but only `recover` reads the log. The read finds nothing in memory, so it goes on
-// to file 1, which we cannot edit.
-//
-// Work out what a correct server must do instead, and then count its records. It flushes after the writes, and again after the deletions.
-
-// %%
-var question = "A thousand values are written, then all are deleted. "
-        + "How many records are on the disk?";
-predict(question, "", "none", "1,000", "2,000")
-
-// %%
-play(Flushing::new, "set lamp 30", "flush", "delete lamp", "flush", "read lamp")
-        .picture()
-
-// %% jupyter={"source_hidden": true}
-// The answer to the prediction: two records for each key
-reveal(question, "2,000")
-
-// %% [markdown]
-// Deleting *adds* a record for each key.
-//
-// <!-- end of reveal -->
-//
-// A version that says "deleted" is a **tombstone**. `Flushing` stores it like any other, so the read finds it first and stops. **A
-// tombstone must stay for as long as an older value exists.**
+// The lamp is still for sale. The log has the deletion, but the read finds nothing in memory, so it goes on to file 1. Change `Removing` to
+// `Flushing` in the last line, and the read stops in time. **A tombstone must stay for as long as an older value exists.**
 
 // %% [markdown]
 // ### Stage 2: flush
@@ -255,7 +280,7 @@ reveal(question, "2,000")
 grade("23-tablet", MyTablet.class)
 
 // %% [markdown]
-// ## 4 · Files pile up
+// ## 4 · Merge
 //
 // Every flush adds a file for reads to search, and old prices take up space forever. So from time to time the server merges everything
 // into one new file, keeping only the newest version of each key. This is a **major compaction**. Afterwards no older value is left to
@@ -271,12 +296,6 @@ class Merging extends Flushing {
         replace(files().names(), all.values());
     }
 }
-play(Merging::new, "set mug 5", "set lamp 30", "flush", "delete lamp", "flush",
-        "merge", "read lamp").picture()
-
-// %% [markdown]
-// Three records in two files have become one, and only now is the lamp really gone. A store made of a log, a memtable and merged SSTables
-// is a **log-structured merge tree**, or **LSM tree**. The databases Cassandra, LevelDB and RocksDB store their data this way too.
 
 // %% [markdown]
 // ### Stage 3: merge
@@ -317,18 +336,7 @@ knob("disk operations before the crash", 2, 10,
 // The lamp is back. The name "log" sorts before "table", so the log was deleted first, and it held the only tombstone. The merged file
 // says nothing about the lamp, so the read goes on to file 1.
 //
-// The repair is to **delete the oldest file first, and the log last**. Each tombstone then outlives the values that it hides. Here is the
-// same crash with that order.
-
-// %% tags=["recorded"]
-// Recorded: the same crash, when the oldest file is deleted first
-class OldestFirst extends Merging {
-    @Override void replace(List<String> old, Collection<Version> versions) {
-        super.replace(old.stream().sorted(Comparator.comparing(name -> name.equals("log"))).toList(), versions);
-    }
-}
-assert IntStream.of(2, 4, 6, 10, 14).allMatch(n -> cutMerge(OldestFirst::new, n).correct());
-cutMerge(OldestFirst::new, 6).picture().title("The tombstone outlives the price that it hides")
+// The repair is to **delete the oldest file first, and the log last**. Each tombstone then outlives the values that it hides.
 
 // %% [markdown]
 // ### Stage 4: crash anywhere
@@ -367,42 +375,19 @@ grade("23-tablet", MyTablet.class)
 // **What we left out.** Our code loads whole files. Because SSTables are sorted, a real server can fetch just one block through an index,
 // and merge files in one pass in the background. And our rows hold only a price. Bigtable maps a *row, column and timestamp* to a value,
 // so the lamp could also have a photo, a stock count and last week's prices. [That data model](#The-data-model) makes the keys longer, but
-// the idea stays the same. Bigtable also [cleans up differently](#Refinements): it records which files, and which part of the log, are
-// still needed, and deletes the rest later.
+// the idea stays the same. A row is never split between servers, so it can be changed all at once; there is no such guarantee across rows.
+// Bigtable also [cleans up differently](#Refinements): it records which files, and which part of the log, are still needed, and deletes the
+// rest later.
 //
-// ## 7 · From one server to hundreds
+// ## 7 · Replace a server
 //
-// Ann's table outgrows its server. Bigtable shards it into **tablets**, ranges of neighbouring rows, each with its own memtable and
-// SSTables. A **master** assigns each tablet to one *tablet server*, and moves tablets from busy servers to idle ones. A tablet that
-// grows too large is split in two. A row is never split, so one server can change it all at once. There is no such guarantee across rows.
-//
-// Because rows are sorted, the choice of keys decides what is stored together. With keys such as `lamp/desk` and `lamp/floor`, one short
-// *scan* of neighbouring rows lists all of Ann's lamps. But if she keyed her orders by their time, every new order would go to the last
-// tablet, and one server would do all the work.
-//
-// ### Which server has the lamp?
-//
-// Asking the master would make it a bottleneck. Instead, the tablets' locations are rows of another table, **METADATA**. That table has
-// tablets too, which are listed in one *root tablet*. The root's location is in **Chubby**, a small replicated service that stores files
-// and locks.
-
-// %% jupyter={"source_hidden": true}
-// Drawing: the lookup tree
-lookupTree()
-
-// %% [markdown]
-// A METADATA tablet holds about 130,000 locations, so this tree can list 130,000², or 17 billion, tablets. Clients cache what they learn,
-// and most requests need no lookup. A stale location is harmless: a server refuses rows that it does not serve, and the client looks
-// again.
-//
-// ### What if that server fails?
-//
-// Here our design pays off. The log and the SSTables are in GFS, which replicates them. So **any other server can run `recover`**, and no
-// files have to move.
+// What if s2 never restarts? Here our design pays off. The log and the SSTables are in GFS, which replicates them. So **any other server
+// can run `recover`**, and no files have to move.
 //
 // But a silent server may only be cut off, and go on quoting old prices from its memtable. The master must be sure that it has stopped,
-// without being able to ask. It uses a lease, as in lesson 20: a Chubby lock expires unless its holder keeps renewing it. The server
-// times the lease on its own clock, from when it asked, so it stops in time even if it hears nothing more.
+// without being able to ask. It uses **Chubby**, a small replicated service that stores files and locks. A Chubby lock is a lease, as in
+// lesson 20: it expires unless its holder keeps renewing it. The server times the lease on its own clock, from when it asked, so it stops
+// in time even if it hears nothing more.
 //
 // 1. Each tablet server locks a file of its own in Chubby, and serves only while it holds that lock.
 // 2. If a server stops answering, the master tries to take its lock. Chubby allows this only once the lease has ended.
@@ -488,12 +473,21 @@ drawTakeover(takeover()).title("s2 stops serving before s3 takes over")
 {
     assert play(Logged::new, "set lamp 30", "set lamp 45", "crash", "read lamp").correct();
     assert !play(Removing::new, "set lamp 30", "flush", "delete lamp", "read lamp").correct();
+    assert play(Flushing::new, "set lamp 30", "flush", "delete lamp", "read lamp").correct();
     var deleted = (Flushing) shop(Flushing::new, "set lamp 30", "flush", "delete lamp", "flush").run().node(0);
     assert List.copyOf(deleted.contents().values()).equals(List.of("", "lamp 30", "lamp deleted")) : deleted.contents();
     assert play(Flushing::new, "set lamp 30", "flush 3", "crash", "read lamp").correct();
     assert !cutMerge(Merging::new, 6).correct() && cutMerge(Merging::new, 2).correct() && cutMerge(Merging::new, 10).correct();
     assert Math.round(Math.pow((128 << 20) / 1024, 2) / 1e9) == 17 : "tablets of 128 MB, and 1 KB per location";
 }
+
+// %% tags=["check"]
+class OldestFirst extends Merging {
+    @Override void replace(List<String> old, Collection<Version> versions) {
+        super.replace(old.stream().sorted(Comparator.comparing(name -> name.equals("log"))).toList(), versions);
+    }
+}
+assert IntStream.of(2, 4, 6, 10, 14).allMatch(n -> cutMerge(OldestFirst::new, n).correct());
 
 // %% tags=["check"] without="RULE 1"
 {
@@ -523,6 +517,25 @@ drawTakeover(takeover()).title("s2 stops serving before s3 takes over")
 //   the link's text. Millions of columns are affordable because the table is *sparse*: an empty cell takes no space.
 // - **Timestamps** let a cell hold several versions, newest first. The server or the client chooses them. A family can be set to keep only
 //   the last *n* versions, or only recent ones.
+//
+// Because rows are sorted, the choice of keys decides what is stored together. With keys such as `lamp/desk` and `lamp/floor`, one short
+// *scan* of neighbouring rows lists all of Ann's lamps. But if she keyed her orders by their time, every new order would go to the last
+// tablet, and one server would do all the work.
+//
+// ### Finding a row
+//
+// Which server has the lamp? Asking the master would make it a bottleneck.
+// Instead, the tablets' locations are rows of another table, **METADATA**. That table has
+// tablets too, which are listed in one *root tablet*. The root's location is in Chubby.
+
+// %% jupyter={"source_hidden": true}
+// Drawing: the lookup tree
+lookupTree()
+
+// %% [markdown]
+// A METADATA tablet holds about 130,000 locations, so this tree can list 130,000², or 17 billion, tablets. Clients cache what they learn,
+// and most requests need no lookup. A stale location is harmless: a server refuses rows that it does not serve, and the client looks
+// again.
 //
 // ### Skipping files with Bloom filters
 //

@@ -14,18 +14,17 @@ import distsys.algo.bigtable.Version;
 import distsys.model.Client;
 import distsys.model.Node;
 import distsys.see.StateTimeline;
+import distsys.see.blocks.Copies;
+import distsys.see.blocks.LogSteps;
+import distsys.see.scene.Caption;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -52,8 +51,16 @@ public final class BigtableFigures {
             return places;
         }
 
-        private String priceOf(String key) {
-            return Optional.ofNullable(read(key)).map(Version::value).orElse("nothing");
+        List<String> fileNames() {
+            return files().names();
+        }
+
+        List<Version> records(String file) {
+            return files().read(file);
+        }
+
+        Version lookUp(String key) {
+            return read(key);
         }
     }
 
@@ -61,13 +68,13 @@ public final class BigtableFigures {
         return versions.stream().map(BigtableFigures::inWords).collect(Collectors.joining(", "));
     }
 
-    private static String inWords(Version version) {
+    static String inWords(Version version) {
         if (version == null) return "lost record";
         return version.key() + " " + (version.deletes() ? "deleted" : version.value());
     }
 
     /** Whether every read was right, and what was stored after each step. */
-    public record Played(boolean correct, StateTimeline picture) {}
+    public record Played(boolean correct, LogSteps picture) {}
 
     /**
      * This server, and Ann, who takes a step every 10 ms.
@@ -96,7 +103,7 @@ public final class BigtableFigures {
             ann.tell(ann.node(0), new Tablet.PowerFails(Integer.parseInt(step.split(" ")[1])));
         }
         ann.pause(ms(1));
-        if (!step.equals("crash")) ann.tell(ann.node(0), requestOf(step));
+        if (!step.matches("crash|restart")) ann.tell(ann.node(0), requestOf(step));
         ann.pause(ms(9));
     }
 
@@ -114,65 +121,34 @@ public final class BigtableFigures {
 
     /** Takes the steps of {@link #shop}, and draws what is stored after each. */
     public static Played play(Supplier<Blank> server, String... steps) {
-        var bars = shop(server, steps).run().orThrow().timeline()
-                .between(ms(0), ms(10 * steps.length));
-        var stored = new LinkedHashMap<String, String[]>();
-        var prices = new HashMap<String, String>();
+        var frames = new ArrayList<Copies>();
         boolean correct = true;
         for (int i = 0; i < steps.length; i++) {
-            var tablet = (Blank) shop(server, Arrays.copyOf(steps, i + 1)).run().node(0);
-            for (var place : tablet.contents().entrySet()) {
-                var held = stored.computeIfAbsent(place.getKey(),
-                        _ -> new String[steps.length + 1]);
-                held[i] = place.getValue();
-            }
+            var now = new TabletRows(server, List.of(steps).subList(0, i + 1));
             String[] word = steps[i].split(" ");
-            String label = isCutShort(steps[i]) ? word[0] + " begins" : steps[i];
-            String tone = "work";
-            switch (word[0]) {
-                case "crash" -> stored.get("memory")[i] = null;
-                case "set" -> prices.put(word[1], word[2]);
-                case "delete" -> prices.remove(word[1]);
-                case "read" -> {
-                    String found = tablet.priceOf(word[1]);
-                    boolean right = found.equals(prices.getOrDefault(word[1], "nothing"));
-                    label = "read " + word[1] + ": " + found;
-                    tone = right ? "good" : "harm";
-                    correct &= right;
-                }
-                default -> {}
-            }
-            bars = bars.tone(tone, label);
-            if (word[0].equals("crash")) continue;
-            bars = bars.bar("Ann", ms(10 * i), ms(10 * i + 10), label);
+            String clock = "step " + (i + 1) + ": " + steps[i];
+            boolean reads = word[0].equals("read");
+            if (reads) correct &= now.readsCorrectly(word[1]);
+            frames.add(reads ? now.reading(word[1], clock)
+                    : new Copies(clock, now.rows(), Caption.plain(now.story())));
         }
         String name = shop(server).run().node(0).getClass().getSimpleName();
-        return new Played(correct, withStorage(bars, stored)
-                .tone("harm", "lost").tone("fault", "crashed")
-                .title(name + (correct ? ": every read is right" : ": Ann gets a wrong answer"))
-                .subtitle("grey: what is stored after each step"));
+        String title = name + (correct ? ": every read is right" : ": Ann gets a wrong answer");
+        return new Played(correct,
+                new LogSteps(title, String.join(" → ", steps), frames, steps.length - 1));
     }
 
-    /** @param stored by place, what it holds after each step, and a final null */
-    private static StateTimeline withStorage(StateTimeline bars, Map<String, String[]> stored) {
-        var lanes = new ArrayList<>(List.of("Ann"));
-        int files = 0;
-        for (var place : stored.entrySet()) {
-            boolean isTable = place.getKey().startsWith("table");
-            if (isTable) files++;
-            lanes.add(isTable ? "file " + files : place.getKey());
-            String[] held = place.getValue();
-            int from = 0;
-            for (int to = 1; to < held.length; to++) {
-                if (Objects.equals(held[from], held[to])) continue;
-                if (held[from] != null && !held[from].isEmpty()) {
-                    bars = bars.bar(lanes.getLast(), ms(10 * from), ms(10 * to), held[from])
-                            .tone("down", held[from]);
-                }
-                from = to;
-            }
-        }
-        return bars.rows(lanes.toArray(String[]::new));
+    /** The architecture, and one write. */
+    public static Sketch wholeTable() {
+        return sketch("Each server looks after a range of rows, and GFS keeps the files",
+                        "Ann master", "s1 s2 s3", "GFS")
+                .subtitle("a table of prices, sorted by name and spread over three servers")
+                .icon("Ann", "person").icon("GFS", "disk").role("s1 s2 s3", "tablet server")
+                .holds("s1", "chair, desk").holds("s2", "lamp, mug, rug").holds("s3", "sofa, vase")
+                .holds("GFS", "all the files")
+                .arrow("master", "s2", "serve g–r", "The master assigns a range of rows to s2.")
+                .arrow("Ann", "s2", "lamp 45", "Ann sends a new price directly to that server.")
+                .arrow("s2", "GFS", "append", "The server appends it to a file in GFS.");
     }
 
     /** The three lookups that lead to a row. */
@@ -181,12 +157,12 @@ public final class BigtableFigures {
                 .subtitle("each arrow is a location that the client reads, and then follows")
                 .role("root", "root tablet").role("m1 m2", "METADATA tablet")
                 .role("s1 s2 s3", "tablet server")
-                .holds("Chubby", "where the root is").holds("root", "a–m: m1, n–z: m2")
-                .holds("m1", "a–f: s1, g–m: s2").holds("m2", "n–z: s3")
-                .holds("s1", "chair, desk").holds("s2", "lamp, mug").holds("s3", "rug, vase")
+                .holds("Chubby", "where the root is").holds("root", "a–r: m1, s–z: m2")
+                .holds("m1", "a–f: s1, g–r: s2").holds("m2", "s–z: s3")
+                .holds("s1", "chair, desk").holds("s2", "lamp, mug, rug").holds("s3", "sofa, vase")
                 .arrow("Chubby", "root", "root", "Chubby says where the root tablet is.")
-                .arrow("root", "m1", "a–m", "The root says which METADATA tablet covers the lamp.")
-                .arrow("m1", "s2", "g–m", "That tablet says which server has the lamp.");
+                .arrow("root", "m1", "a–r", "The root says which METADATA tablet covers the lamp.")
+                .arrow("m1", "s2", "g–r", "That tablet says which server has the lamp.");
     }
 
     /** How s3 takes over from s2. It reads the servers' fields memtable and leaseEnd. */
