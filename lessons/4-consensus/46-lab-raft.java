@@ -592,9 +592,8 @@ grade("46-raft-log", MyRaft.class)
 // %% [markdown]
 // ### Part B, stage 3: repair logs
 //
-// Now an old leader returns with entries that no other server has. With each entry written as its term, its log is `1 1 2 2 2`, and the new
-// leader's is `1 1 3 4`. When the leader sends it entry 4, your follower finds that index filled, acknowledges it, and goes on to apply the
-// wrong notes.
+// Now an old leader returns with entries that no other server has. When the new leader sends it an entry, your follower finds that index
+// filled, acknowledges it, and goes on to apply the wrong notes.
 //
 // **Rule 7. The consistency check: a follower refuses `AppendEntries` unless its entry at `prevLogIndex` exists and has `prevLogTerm`.**
 // This applies to heartbeats too. After a refusal the leader lowers `nextIndex`, never below `matchIndex` + 1, and tries again.
@@ -637,8 +636,7 @@ var repairs = RaftScripts.repair(Cued::new);
 repairs
 
 // %% [markdown]
-// S2's entry 3 is wrong rather than missing, so the leader steps back by only one. Compare the log that is too short. In both runs, `match`
-// (the leader's `matchIndex`) moves only on an acknowledgement, and S2 applies nothing until the next heartbeat.
+// S2's entry 3 is wrong, not missing, so the leader steps back by only one. Compare the log that is too short. (`match` is `matchIndex`.)
 //
 // - Put both rules into `onAppendEntries`.
 // - When `onAppended` gets a refusal, lower `nextIndex` to just past the index that it names, and replicate again. A duplicate refusal then
@@ -704,8 +702,7 @@ eight
 // Your class behaves like the first choice. Step to where S1, now in term 4, commits its entry of term 2, and then watch S5 erase it. Run
 // the check before you change anything, and it will steer your cluster into such a run.
 //
-// Had S1 also copied an entry of term 4 to S2 and S3, they would have refused S5. Once a majority has an entry of the current term, no
-// server that lacks it is up to date enough to win.
+// Now try the third choice. Once a majority has an entry of the current term, no server that lacks it is up to date enough to win.
 //
 // **Rule 11, second half. A leader commits an entry by counting copies only if it is from its own term.** Earlier entries are committed
 // along with it.
@@ -781,8 +778,7 @@ grade("46-raft-persistence", MyRaft.class)
 // ### Pull the plug
 //
 // Let's cut the power to the whole cluster. Ann sends *tea* at 400 ms and *coffee* at 800 ms, without retries, and in between all three
-// servers crash. Here is our solution. We draw only Ann's notes and the leader's confirmations, each of which waits until a follower has
-// acknowledged the entry.
+// servers crash. Here is our solution.
 
 // %% tags=["recorded"]
 // Recorded: our solution in the power cut
@@ -801,8 +797,7 @@ outcome(survived).title("All three servers crash, and the tea survives")
         .mark(e -> e.kind() == Kind.RESTART && e.node().name().equals("n2"), "reads the tea from its disk")
 
 // %% [markdown]
-// In this run, every server ends up with both notes. Now try your own Raft, and then make the power cut last 400 ms. The coffee finds no
-// leader, but the tea is missing too. Is it lost?
+// Now try your own Raft, and then make the power cut last 400 ms. The coffee finds no leader, but the tea is missing too. Is it lost?
 
 // %%
 Cluster<?> allDown(Duration from, Duration length) {

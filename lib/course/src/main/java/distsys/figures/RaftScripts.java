@@ -8,7 +8,6 @@ import distsys.Cluster;
 import distsys.Run;
 import distsys.model.Node;
 import distsys.see.blocks.LogSteps;
-import distsys.see.blocks.Marker;
 import distsys.see.blocks.Row;
 import distsys.see.canvas.Tone;
 import distsys.see.interactive.Scenarios;
@@ -140,8 +139,7 @@ public final class RaftScripts {
             return logs.ending(Caption.good("Overwritten, but never committed.",
                     "S1 did not commit its old entry, so S5 breaks no promise."), rows);
         }
-        rows.set(0, rows.getFirst().marking(Marker.around(2, "", Tone.HARM))
-                .noting("applied an entry that is gone", Tone.HARM));
+        rows.set(0, rows.getFirst().noting("applied an entry that is gone", Tone.HARM));
         return logs.ending(Caption.bad("Committed, and then overwritten.", "S1 applied entry 2 "
                 + "when S2 and S3 had it too. But S5’s log ended in a later term, so they voted "
                 + "for S5."), rows);
