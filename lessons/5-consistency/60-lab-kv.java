@@ -280,10 +280,11 @@ var retried = retriedOrder(filtered, cafe(Remembers::new).latency(constant(ms(5)
 {
     var states = retried.states();
     var ends = states.controls(states.start()).getFirst().targets();
-    assert states.caption(ends.get(0)).verdict().equals("✓ Ann reads “coffee”.") && states.description(ends.get(0)).contains("skipped at 2");
+    assert states.caption(ends.get(0)).verdict().equals("✓ Ann reads “coffee”.");
+    assert states.description(ends.get(0)).contains("skipped at 2");
     assert states.caption(ends.get(1)).verdict().equals("✗ Ann reads “coffee coffee”.");
     assert states.controls(ends.get(1)).getLast().targets().stream().map(states::description)
-            .anyMatch(step -> step.contains("n1: 1: #1 coffee, 2: #1 coffee; no order yet")) : "the retry finds nothing applied";
+            .anyMatch(step -> step.contains("n1: 1: coffee, 2: coffee; no order yet")) : "the retry finds nothing applied";
     assert storePage("", MyStore.class, asker, 1).page().contains("3 of 3 targets met");
 }
 retried

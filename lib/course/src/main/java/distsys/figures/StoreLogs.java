@@ -39,9 +39,9 @@ public final class StoreLogs extends LabLogs {
         return Scenarios.of("a leader answers a read")
                 .add("from its own map", new StoreLogs(fromMemory, "Ann", "Bob").steps())
                 .add("through the log", new StoreLogs(throughLog, "Ann", "Bob").steps())
-                .title("Ann has changed her order to coffee. What does Bob read?")
-                .subtitle("A read sees what its server has applied; the frame shows how far that "
-                        + "is. Choose a store, and press Play or step through the run.");
+                .title("Ann changes her order to coffee. What does Bob read?")
+                .subtitle("n0 is cut off from the other servers, and a read sees only what its "
+                        + "server has applied. Choose a store, and press Play or step through.");
     }
 
     private LogSteps steps() {
@@ -89,14 +89,13 @@ public final class StoreLogs extends LabLogs {
                 .filter(index -> call(log.get(index - 1)).type().equals("Append")).boxed().toList();
     }
 
-    private String callWords(long number, MessageText call) {
-        String what = call.type().equals("Get") ? "read"
+    private static String callWords(MessageText call) {
+        return call.type().equals("Get") ? "read"
                 : call.text(call.has("text") ? "text" : "value").strip();
-        return clients.size() > 1 ? what : "#" + number + " " + what;
     }
 
     @Override String words(MessageText entry) {
-        return callWords(entry.part("command").number("number"), call(entry));
+        return callWords(call(entry));
     }
 
     @Override List<String> clients() {
@@ -107,7 +106,7 @@ public final class StoreLogs extends LabLogs {
     @Override String clientWords(Event arrival) {
         MessageText message = arrival.message();
         if (arrival.type().equals("ClientRequest") && server(arrival.node().name()).leads()) {
-            return callWords(message.number("number"), message.part("call"));
+            return "#" + message.number("number") + " " + callWords(message.part("call"));
         }
         if (!arrival.type().equals("ClientReply") || !server(arrival.from().name()).leads()) {
             return null;
