@@ -263,7 +263,7 @@ var unwanted = secondThoughts(Tidy::new, 2).play().original(secondThoughts(Notin
                 card.status(stock.free + " tables free", stock.reserved.isEmpty() ? "green" : "orange")
                         .row("held for Ann", stock.reserved.isEmpty() ? null : "■ ".repeat(stock.reserved.get("Ann-1")).strip())
                         .row("Reserve counted", stock.heard.isEmpty() ? "no" : "yes")
-                        .row("note", stock.notes.isEmpty() ? null : "cancelled");
+                        .row("note", stock.notes.isEmpty() ? null : "“Ann cancelled”");
             }
         })
         .label(Stock.Reserve.class, "orange", m -> "Reserve " + m.pieces()).label(Stock.Cancel.class, "blue", _ -> "Cancel")
@@ -325,7 +325,8 @@ cards(sale.view()).row("set aside", "{orders.order-7}").row("tables", "{activiti
         .title(outcome(sale))
 
 // %% [markdown]
-// Press **Play** to follow the four steps. The order's card shows its two activities, one for each stock.
+// Press **Play** to follow the four steps. The order shows its two activities, one for each stock. (`Shelf` is our version of
+// your `MyStock`.)
 //
 // **Why does Ann get both or neither?** Only one entity decides, in one local transaction, and it never changes a saved decision. It
 // confirms only when it holds every promise, so confirming cannot fail. Cancelling cannot fail either, whether the `Reserve` came earlier,
