@@ -427,11 +427,10 @@ grade("30-anti-entropy", Gossiper.class)
 // ## 6 · When to use gossip
 //
 // A node acknowledges a write without asking any other node, so it keeps working even in a partition. But what is that acknowledgement
-// worth? Go back to the two replicas of section 2, merge them, cut their link, and let Bob write *coffee* before Ann writes *tea*.
+// worth? Reset section 2's replicas, merge them, cut their link, and let Bob write *coffee* before Ann writes *tea*.
 //
-// Both writes are acknowledged, and when the link returns, the replicas converge as promised. But they do so by throwing Ann's write away,
-// and she is never told. Neither writer saw the other's value, so both versions have the same number, and *coffee* wins only because n1
-// comes after n0. The "last" writer need not be the last in time.
+// Both writes are acknowledged, but the merge throws Ann's away, and she is never told. Neither writer saw the other's value, so both
+// versions have the same number, and *coffee* wins only because n1 comes after n0. The "last" writer need not be the last in time.
 //
 // So gossip fits when there are many nodes, each must be able to carry on alone, and a value that is a few seconds old does no harm. Lists
 // of live nodes, load figures and settings are typical examples. If one central store can serve all the readers, and they can wait while it

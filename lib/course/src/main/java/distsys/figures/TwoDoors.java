@@ -148,7 +148,7 @@ public final class TwoDoors {
                     : "While the link works, they merge after every change.");
         }
         return Caption.good("A merge shows %d, the true count.".formatted(inside),
-                "With just the numbers %d and %d, keeping the greater would give %d, and adding %d."
+                "Of the plain numbers %d and %d, the greater is %d, and the sum is %d."
                         .formatted(north, south, Math.max(north, south), north + south));
     }
 }
