@@ -112,7 +112,7 @@ Exploration<Node<?>> office(Supplier<Acceptor> acceptor) {
     return explore(1, () -> new Rival(1)).with(3, acceptor).with(1, () -> new Rival(2)).names("P", "A", "B", "C", "Q")
             .always("at most one value is chosen", s -> chosenValues(s.nodes()).size() <= 1);
 }
-String colourOf(String drink) { return drink.equals("tea") ? "blue" : "violet"; }
+String colourOf(String drink) { return drink.equals("tea") ? "id1" : "id2"; }
 String teaProposed = "P>A Prepare(1); P>B Prepare(1); lose P>C Prepare(1); A>P Promise(1,null); B>P Promise(1,null)";
 var teaAndCoffee = office(Unbound::new).play().original(office(Bound::new)).after(teaProposed).named("tea-and-coffee", "Tea and coffee")
         .story("P has asked A and B, heard of no vote, and proposed tea. Now Q is asking. After two replies it will propose a value that "
@@ -135,10 +135,10 @@ var teaAndCoffee = office(Unbound::new).play().original(office(Bound::new)).afte
         })
         .label(Agent.Prepare.class, "gray", m -> "prepare " + m.ballot())
         .label(Agent.Promise.class, "gray", m -> m.vote() == null ? "promise " + m.ballot() + " | no vote" : null)
-        .label(Agent.Promise.class, "blue", m -> m.vote().value().equals("tea") ? "promise " + m.ballot() + " | voted tea" : null)
-        .label(Agent.Promise.class, "violet", m -> "promise " + m.ballot() + " | voted coffee")
-        .label(Agent.Accept.class, "blue", m -> m.proposal().value().equals("tea") ? m.proposal() + "?" : null)
-        .label(Agent.Accept.class, "violet", m -> m.proposal() + "?");
+        .label(Agent.Promise.class, "id1", m -> m.vote().value().equals("tea") ? "promise " + m.ballot() + " | voted tea" : null)
+        .label(Agent.Promise.class, "id2", m -> "promise " + m.ballot() + " | voted coffee")
+        .label(Agent.Accept.class, "id1", m -> m.proposal().value().equals("tea") ? m.proposal() + "?" : null)
+        .label(Agent.Accept.class, "id2", m -> m.proposal() + "?");
 assert teaAndCoffee.solution().split("; ").length == 8 : teaAndCoffee.solution();
 assert chosenValues(teaAndCoffee.replay(teaAndCoffee.solution()).nodes()).equals(Set.of("tea", "coffee"));
 String teaChosen = Arrays.stream(teaAndCoffee.solution().split("; ")).filter(move -> move.startsWith("P>"))

@@ -459,8 +459,8 @@ reveal(stored, canVanish(figure8(false)))
 // that its term-2 entry was delivered by the leader of term 4.
 //
 // An entry *from* term 4 would be different, because voters can see its term. Choose "its new entry too" in the picture, so that S1 gets it
-// onto a majority before it crashes. Three logs then end in term 4, and those servers refuse S5, so it cannot win. Every possible winner has the new entry
-// and, by log matching, the old one before it. Only now is the old entry safe, and that gives us Raft's **commit rule**:
+// onto a majority before it crashes. Three logs then end in term 4, and those servers refuse S5, so it cannot win. Every possible winner
+// has the new entry and, by log matching, the old one before it. Only now is the old entry safe, which gives us Raft's **commit rule**:
 //
 // > A leader commits an entry by counting copies only if the entry is from *its own term*. Entries from earlier terms are committed
 // > indirectly, when a later entry from the leader's term is.

@@ -891,9 +891,8 @@ outcome(powerCut.run(ms(1400)))
 // %% [markdown]
 // ## The next problem
 //
-// Your Raft protects every command that goes through its log. But most requests to a real store only read, and it seems wasteful to save
-// those on every disk. **Can a server simply answer from its own copy?** [Lesson 47](47-raft-in-the-wild.ipynb) tries it, and shows what
-// the stores etcd and Consul do.
+// Your Raft needs a majority for every step. **What does that buy a real service, and what does it cost?**
+// [Lesson 47](47-raft-in-the-wild.ipynb) looks at where the stores etcd and Consul put their servers, and how they answer reads.
 //
 // If you would like to be on call first, [incident 85](../7-incident-room/85-failing-writes.ipynb) hands you a Raft cluster whose users
 // cannot save their settings.

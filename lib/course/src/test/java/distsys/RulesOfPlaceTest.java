@@ -190,7 +190,8 @@ class RulesOfPlaceTest {
 
     /** The one that javac generates for a record is final. */
     private static boolean hasOwnToString(JavaClass type) {
-        return type.tryGetMethod("toString").filter(method -> !method.getModifiers().contains(JavaModifier.FINAL)).isPresent();
+        return type.tryGetMethod("toString").filter(method -> !method.getModifiers().contains(JavaModifier.FINAL)).isPresent()
+                || type.getRawSuperclass().filter(base -> base.isAssignableTo(Shown.class) && hasOwnToString(base)).isPresent();
     }
 
     private static Set<String> names(Class<?> type) {

@@ -9,6 +9,7 @@ import distsys.Run;
 import distsys.algo.gfs.Primary;
 import distsys.figures.Handlers.Step;
 import distsys.run.Fault;
+import distsys.see.Shown;
 import distsys.see.blocks.BlocksScene;
 import distsys.see.blocks.Copies;
 import distsys.see.blocks.Copies.Block;
@@ -39,7 +40,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** Record appends on three chunkservers, message by message. It opens at the end of the run. */
-public final class AppendSteps implements Logs {
+public final class AppendSteps implements Logs, Shown {
 
     private static final String CLIENTS = "clients", GAP = "·";
     private static final List<String> SERVERS = List.of("cs1", "cs2", "cs3");

@@ -15,7 +15,7 @@ import distsys.model.Client;
 import distsys.model.Node;
 import distsys.see.StateTimeline;
 import distsys.see.blocks.Copies;
-import distsys.see.blocks.LogSteps;
+import distsys.see.interactive.LogSteps;
 import distsys.see.scene.Caption;
 import distsys.trace.Event;
 import distsys.trace.Kind;

@@ -1,21 +1,22 @@
 package distsys.figures;
 
+import distsys.see.Shown;
 import distsys.see.blocks.BlocksScene;
 import distsys.see.blocks.Copies;
 import distsys.see.blocks.Copies.Block;
 import distsys.see.blocks.Copies.Message;
-import distsys.see.blocks.LogSteps;
 import distsys.see.blocks.Logs;
 import distsys.see.blocks.Marker;
 import distsys.see.blocks.Row.Status;
 import distsys.see.canvas.Tone;
+import distsys.see.interactive.LogSteps;
 import distsys.see.scene.Caption;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Raft logs, given as their terms, with a step for each panel. It opens at the last. */
-public record LogPicture(String title, Panel... panels) implements Logs {
+public record LogPicture(String title, Panel... panels) implements Logs, Shown {
 
     /**
      * One server's log.

@@ -274,20 +274,27 @@ public final class RaftLogFigures {
         var past = trace.events().stream().filter(e -> e.time() <= nanos).toList();
         var nodes = past.stream().map(Event::node).filter(Objects::nonNull).distinct().sorted();
         var rows = new ArrayList<Row>();
+        int leader = -1;
+        long latestTerm = 0;
         for (NodeId node : nodes.toList()) {
             var state = trace.state(node, past.getLast().seq());
             if (!state.containsKey("log")) continue;
             var terms = Log.of(state.get("log")).entries().stream().map(e -> (int) e.term());
             var notes = new StringJoiner(", ");
             if (state.get("role").equals("LEADER")) {
-                notes.add("leads term " + state.get("currentTerm"));
+                long term = Long.parseLong(state.get("currentTerm"));
+                notes.add("leads term " + term);
+                // A leader that has been replaced may not know it yet.
+                if (term > latestTerm) leader = rows.size();
+                latestTerm = Math.max(latestTerm, term);
             }
             if (!state.get("commitIndex").equals("0")) {
                 notes.add("commit index " + state.get("commitIndex"));
             }
-            rows.add(new Row(node.name(), terms.toList(), state.get("role").equals("LEADER"),
+            rows.add(new Row(node.name(), terms.toList(), false,
                     Integer.parseInt(state.get("commitIndex")), List.of(), notes.toString()));
         }
+        if (leader >= 0) rows.set(leader, rows.get(leader).leading());
         return new Panel(caption, rows);
     }
 

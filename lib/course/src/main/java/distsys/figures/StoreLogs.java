@@ -1,10 +1,10 @@
 package distsys.figures;
 
 import distsys.Run;
-import distsys.see.blocks.LogSteps;
 import distsys.see.blocks.Marker;
 import distsys.see.blocks.Row;
 import distsys.see.canvas.Tone;
+import distsys.see.interactive.LogSteps;
 import distsys.see.interactive.Scenarios;
 import distsys.see.scene.Caption;
 import distsys.trace.Event;

@@ -48,7 +48,7 @@ import java.util.stream.Stream;
  * otherwise the moment at which the copies differ most. If the entries do not fit side by side, the
  * picture shows those around the first difference, and says how many.
  */
-public final class LogBlocks extends Copyable<LogBlocks> implements Logs {
+public final class LogBlocks extends Copyable<LogBlocks> implements Logs, Shown {
 
     private final RunStory story;
     private final Trace trace;

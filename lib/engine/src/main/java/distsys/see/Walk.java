@@ -98,10 +98,14 @@ public final class Walk implements Shown {
             int number = found.get(i);
             State<N> state = space.state(number);
             var steps = new ArrayList<Step>();
+            var said = new HashMap<String, Integer>();
             for (Edge edge : valence.isBivalent(number) ? space.steps(number) : List.<Edge>of()) {
                 if (numbers.putIfAbsent(edge.to(), found.size()) == null) found.add(edge.to());
-                steps.add(stepOf(state, edge, step.apply(state, edge), look,
-                        numbers.get(edge.to())));
+                // The board tells steps apart by their words, which random draws may share.
+                String sentence = step.apply(state, edge);
+                int count = said.merge(sentence, 1, Integer::sum);
+                steps.add(stepOf(state, edge, sentence + (count > 1 ? " (" + count + ")" : ""),
+                        look, numbers.get(edge.to())));
             }
             List<String> lines = words.apply(state).lines().toList();
             String aside = look != null ? ""

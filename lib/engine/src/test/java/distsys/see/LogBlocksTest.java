@@ -3,6 +3,7 @@ package distsys.see;
 import static distsys.Lab.cluster;
 import static distsys.Lab.constant;
 import static distsys.Lab.ms;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -87,6 +88,13 @@ class LogBlocksTest {
 
     @Test void aSkippedNumberLeavesAGap() {
         says(logs(2, n -> List.of(new Line(n + 1, "tea"))).asBlocks().alignedBy("number").label("item"), "n0: tea, missing. n1: gap, tea.");
+    }
+
+    @Test void aCaptionNamesOnlyTheEntriesThatChanged() {
+        var run = cluster(1, () -> new Ledger(_ -> List.of(new Line(1, "tea"))))
+                .client("Ann", c -> c.tell(c.node(0), new Line(3, "jam"))).run();
+        var scene = run.logs("lines").asBlocks().alignedBy("number").message("Line", "jam").scene();
+        assertEquals("n0 receives “jam” from Ann and stores entry 3.", scene.caption(scene.frames() - 1).text());
     }
 
     @Test void aMisspelledComponentIsRefused() {

@@ -116,12 +116,12 @@ final class Drives {
     }
 
     /** Its disk takes 7 ms for its share of 120 jobs. */
-    static final class Shard extends Node<String> {
+    static final class Shard extends Node<Integer> {
         @Override protected void start() {
-            for (int job = 0; job < 120 / size(); job++) after(Work.disk(200_000), "done");
+            for (int job = 0; job < 120 / size(); job++) after(Work.disk(200_000), job);
         }
 
-        @Override protected void receive(NodeId from, String done) {}
+        @Override protected void receive(NodeId from, Integer job) {}
     }
 
     private static Drive loads() {

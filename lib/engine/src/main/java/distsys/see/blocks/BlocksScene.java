@@ -48,21 +48,26 @@ public final class BlocksScene implements Scene {
     /** By width. */
     private final Map<Integer, Layout> layouts = new HashMap<>();
 
+    /** Frames that a program has described. Without a leader, their entries with terms are not compared. */
+    public BlocksScene(List<Copies> frames, int key, int origin, Set<String> clients) {
+        this(frames, key, origin, clients, frames.stream().flatMap(f -> f.rows().stream()).anyMatch(row -> row.committed() > 0), true);
+    }
+
     /**
      * @param key    the still; -1 for the end if damage remains there, and otherwise the last frame in which the copies differ most
      * @param origin the number of the first position: 0 for offsets, 1 for indices
      * @param clients a block whose label begins with one of these names has that client's colour
      */
-    public BlocksScene(List<Copies> frames, int key, int origin, Set<String> clients) {
+    BlocksScene(List<Copies> frames, int key, int origin, Set<String> clients, boolean knowsCommit, boolean needsLeader) {
         this.frames = frames;
         odd = frames.stream().anyMatch(BlocksScene::hasLeader) ? Tone.WAIT : Tone.HARM;
         this.origin = origin;
-        pieces = frames.stream().map(Copies::pieces).toList();
+        pieces = frames.stream().map(frame -> frame.pieces(needsLeader)).toList();
         casting = Casting.of(pieces.stream().flatMap(List::stream).flatMap(List::stream)
                 .map(piece -> piece.label().strip().split("[ :]", 2)[0]).distinct().toList(), clients, Hints.NONE);
         length = frames.stream().mapToInt(Copies::extent).max().orElse(0);
         mostRows = frames.stream().mapToInt(f -> f.rows().size()).max().orElse(0);
-        knowsCommit = frames.stream().flatMap(f -> f.rows().stream()).anyMatch(row -> row.committed() > 0);
+        this.knowsCommit = knowsCommit;
         hasRemarks = frames.stream().anyMatch(f -> !f.remarks().isEmpty());
         hasDuplicates = IntStream.range(0, frames()).anyMatch(f -> !duplicates(f).isEmpty());
         int last = frames() - 1;
@@ -168,7 +173,7 @@ public final class BlocksScene implements Scene {
 
     private String footer(int frame, int shown) {
         Copies now = frames.get(frame);
-        boolean hasTerms = pieces.get(frame).stream().flatMap(List::stream).anyMatch(p -> p.block() != null && p.block().term() >= 0);
+        boolean hasTerms = now.hasTerms();
         var parts = new StringJoiner(" · ");
         if (!now.clock().isEmpty()) parts.add(now.clock());
         if (shown < length) parts.add(shown + " of " + length + " entries");

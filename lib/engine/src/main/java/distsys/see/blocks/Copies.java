@@ -66,6 +66,10 @@ public record Copies(String clock, List<Row> rows, List<Remark> remarks, List<Me
                 .mapToInt(marker -> marker.position() + (marker.shape() == Marker.Shape.AFTER ? 0 : 1)).max().orElse(0));
     }
 
+    boolean hasTerms() {
+        return rows.stream().flatMap(row -> row.blocks().stream()).anyMatch(block -> block != null && block.term() >= 0);
+    }
+
     Row.Note noteOf(Row row) {
         return messages.stream().filter(one -> one.to().equals(row.name()) && row.note().words().isEmpty()).findFirst()
                 .map(one -> new Row.Note(one.words(), one.isLost() ? Tone.FAULT : Tone.INK)).orElse(row.note());
@@ -79,17 +83,18 @@ public record Copies(String clock, List<Row> rows, List<Remark> remarks, List<Me
         return values.stream().distinct().max(Comparator.comparingInt(value -> Collections.frequency(values, value))).orElse(null);
     }
 
-    /** The pieces of each row. */
-    List<List<Piece>> pieces() {
+    /** @param needsLeader whether an entry with a term can differ only from a leader's */
+    List<List<Piece>> pieces(boolean needsLeader) {
+        boolean isCompared = !needsLeader || !hasTerms() || rows.stream().anyMatch(row -> row.status() == Status.LEADS);
         var expected = new ArrayList<String>();
-        for (int i = 0, end = length(); i < end; i++) expected.add(expected(i));
+        for (int i = 0, end = length(); i < end; i++) expected.add(isCompared ? expected(i) : "");
         return rows.stream().map(row -> pieces(row, expected)).toList();
     }
 
     private List<Piece> pieces(Row row, List<String> expected) {
         var all = new ArrayList<Piece>();
         // A log with terms is expected to lag behind.
-        boolean mayEndEarly = rows.stream().flatMap(one -> one.blocks().stream()).anyMatch(one -> one != null && one.term() >= 0);
+        boolean mayEndEarly = hasTerms();
         for (int i = 0; i < expected.size(); i++) {
             Block block = row.at(i);
             if (block == null && (row.part() != Part.REPLICA || i >= row.blocks().size() && (mayEndEarly || expected.get(i) == null))) {
@@ -109,8 +114,6 @@ public record Copies(String clock, List<Row> rows, List<Remark> remarks, List<Me
         if (block == null) return position < row.blocks().size() ? Mark.GAP : Mark.MISSING;
         if (row.part() == Part.READER) return remarks.stream().anyMatch(one -> one.from() == position) ? Mark.DUPLICATE : Mark.NONE;
         if (block == Block.SNAPSHOT || row.part() == Part.OTHER) return Mark.NONE;
-        // Until there is a leader, no entry with a term is the odd one out.
-        if (block.term() >= 0 && rows.stream().noneMatch(other -> other.status() == Status.LEADS)) return Mark.NONE;
         if (expected != null && !expected.isEmpty() && !expected.equals(block.value())) return Mark.DIFFERENT;
         if (rows.stream().anyMatch(other -> other.status() == Status.LEADS && position >= other.blocks().size())) return Mark.EXTRA;
         for (Block other : row.blocks()) {

@@ -66,6 +66,10 @@ public final class CopiesReader {
     /** @param still the event after which the still is taken, or null to let the scene choose */
     public BlocksScene scene(Event still) {
         findRows();
+        // A mark may point into a log that is still empty.
+        hasTerms = !settings.marks().isEmpty() && story.log() != null && trace.changes().values().stream()
+                .map(changes -> Log.of(Log.withoutDiskNote(changes.getOrDefault(story.log(), "[]"))))
+                .anyMatch(log -> log != null && log.entries().stream().anyMatch(entry -> entry.term() > 0));
         var frames = new ArrayList<>(List.of(frame(story.from())));
         int key = still == null ? -1 : 0;
         Event cause = null, framed = null;
@@ -86,7 +90,8 @@ public final class CopiesReader {
         if (settings.label() != null && !hasLabels && !components.isEmpty()) checkLabel();
         int stride = Math.ceilDiv(frames.size(), MOST_FRAMES), chosen = key, end = frames.size() - 1;
         List<Integer> kept = IntStream.rangeClosed(0, end).filter(i -> i % stride == 0 || i == chosen || i == end).boxed().toList();
-        return new BlocksScene(kept.stream().map(frames::get).toList(), kept.indexOf(key), origin(), TraceDetails.clients(trace));
+        return new BlocksScene(kept.stream().map(frames::get).toList(), kept.indexOf(key), origin(), TraceDetails.clients(trace),
+                story.commit() != null || settings.commit() != null, false);
     }
 
     private int origin() {

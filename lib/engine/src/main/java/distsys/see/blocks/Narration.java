@@ -4,7 +4,7 @@ import distsys.see.blocks.Copies.Block;
 import distsys.see.blocks.Row.Status;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.stream.IntStream;
 
 /** Says what has changed from one frame of a run's logs to the next. */
 final class Narration {
@@ -42,26 +42,36 @@ final class Narration {
         if (!now.role().equals(was.role()) && !was.role().isEmpty() && !now.role().isEmpty()) {
             changes.add("becomes " + now.role());
         }
-        int kept = 0;
-        while (kept < Math.min(was.blocks().size(), now.blocks().size())
-                && Objects.equals(was.at(kept), now.at(kept))) {
-            kept++;
-        }
-        List<Block> gone = was.blocks().subList(kept, was.blocks().size());
-        if (gone.stream().anyMatch(block -> block != null && !now.blocks().contains(block))) {
-            changes.add("deletes " + entries(kept, was.blocks().size(), origin));
-        }
-        if (kept < now.blocks().size()) {
-            changes.add("stores " + entries(kept, now.blocks().size(), origin));
-        }
+        List<Integer> gone = positions(was, now);
+        List<Integer> added = positions(now, was);
+        if (!gone.isEmpty()) changes.add("deletes " + entries(gone, origin));
+        String verb = now.part() == Row.Part.READER ? "processes " : "stores ";
+        if (!added.isEmpty()) changes.add(verb + entries(added, origin));
+        if (snapshotted(now) > snapshotted(was)) changes.add("saves a snapshot");
         if (now.committed() > was.committed()) {
-            changes.add("commits " + entries(was.committed(), now.committed(), origin));
+            changes.add("commits " + entries(
+                    IntStream.range(was.committed(), now.committed()).boxed().toList(), origin));
         }
         return changes;
     }
 
-    private static String entries(int from, int to, int origin) {
-        return to - from == 1 ? "entry " + (from + origin)
-                : "entries " + (from + origin) + " to " + (to - 1 + origin);
+    private static long snapshotted(Row row) {
+        return row.blocks().stream().filter(block -> block == Block.SNAPSHOT).count();
+    }
+
+    /** Where one row has an entry that the other lacks. A snapshot may stand for any entry. */
+    private static List<Integer> positions(Row one, Row other) {
+        return IntStream.range(0, one.blocks().size())
+                .filter(i -> one.at(i) != null && !one.at(i).equals(other.at(i)))
+                .filter(i -> one.at(i) != Block.SNAPSHOT && other.at(i) != Block.SNAPSHOT)
+                .boxed().toList();
+    }
+
+    private static String entries(List<Integer> positions, int origin) {
+        int first = positions.getFirst() + origin;
+        int last = positions.getLast() + origin;
+        if (first == last) return "entry " + first;
+        return last - first + 1 == positions.size() ? "entries " + first + " to " + last
+                : positions.size() + " entries between " + first + " and " + last;
     }
 }

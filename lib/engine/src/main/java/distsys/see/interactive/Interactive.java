@@ -154,7 +154,7 @@ public abstract class Interactive<P extends Interactive<P>> extends Copyable<P> 
         });
     }
 
-    @Override public final String toString() {
+    @Override public String toString() {
         return text();
     }
 }

@@ -122,6 +122,7 @@ public final class TimeBars extends Adjustable<TimeBars, TimeBars.Outcome> {
         var scale = new Scale(left, (Sizes.right(width) - GRIP - left) / length);
         int bottom = top + lanes.size() * PITCH;
         drawLanes(canvas, scale, names, top, bottom);
+        for (Link link : outcome.links()) drawLine(canvas, link, route(link, scale, top));
         for (Bar bar : outcome.bars()) {
             int x = scale.x(Math.max(0, bar.from()));
             var box = new Box(x, top(bar.lane(), top),
@@ -132,7 +133,13 @@ public final class TimeBars extends Adjustable<TimeBars, TimeBars.Outcome> {
                     (one, other) -> new Place(union(one.box(), other.box()), scale.stride()));
         }
         places.values().forEach(place -> drawGrips(canvas, place.box()));
-        for (Link link : outcome.links()) drawLink(canvas, link, scale, top);
+        for (Link link : outcome.links()) {
+            // Nearer to the start, so that two arrows that cross keep their words apart.
+            Route.Point at = route(link, scale, top).at(0.3);
+            canvas.open(link.tone());
+            drawWords(canvas, link.words(), at.x(), at.y() + 4, scale);
+            canvas.close();
+        }
         for (Dot dot : outcome.dots()) {
             int x = scale.x(dot.time());
             int y = top(dot.lane(), top) + BAR;
@@ -191,20 +198,17 @@ public final class TimeBars extends Adjustable<TimeBars, TimeBars.Outcome> {
         canvas.polygon("solid", right, y, right - 6, y - 6, right - 6, y + 6);
     }
 
-    private void drawLink(Canvas canvas, Link link, Scale scale, int top) {
+    private Route route(Link link, Scale scale, int top) {
         int from = top(link.fromLane(), top);
         int to = top(link.toLane(), top);
-        var route = Route.straight(scale.x(link.from()), from + (to >= from ? BAR : 0),
+        return Route.straight(scale.x(link.from()), from + (to >= from ? BAR : 0),
                 scale.x(link.to()), to + (to > from ? 0 : BAR));
+    }
+
+    private static void drawLine(Canvas canvas, Link link, Route route) {
         canvas.open(link.tone());
-        if (link.words().isEmpty()) {
-            route.draw(canvas, "guide", 0);
-        } else {
-            Cast.arrow(canvas, route, 2, false);
-            // Nearer to the start, so that two arrows that cross keep their words apart.
-            Route.Point at = route.at(0.3);
-            drawWords(canvas, link.words(), at.x(), at.y() + 4, scale);
-        }
+        if (link.words().isEmpty()) route.draw(canvas, "guide", 0);
+        else Cast.arrow(canvas, route, 2, false);
         canvas.close();
     }
 

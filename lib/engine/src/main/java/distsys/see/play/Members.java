@@ -22,7 +22,7 @@ final class Members {
 
     private static final Pattern NAME = Pattern.compile("(?<![@\\w])(\\w+)\\s*[(=;]");
     private static final Pattern TYPE = Pattern.compile("^[^=(]*\\b(class|record|enum|interface) \\w");
-    private static final Pattern MODIFIERS = Pattern.compile("^(?:(?:@Override|public|protected|private)\\s+)+");
+    private static final Pattern MODIFIERS = Pattern.compile("^(?:(?:@Override|public|protected|private|abstract)\\s+)+");
 
     private Members() {}
 

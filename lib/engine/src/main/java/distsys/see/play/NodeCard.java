@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 /** What a level shows of one node in one state. Each method adds to this card and returns it. Keep the words short enough for a phone. */
 public final class NodeCard {
 
-    static final List<String> COLORS = List.of("blue", "violet", "orange", "green", "red", "gray");
+    static final List<String> COLORS = List.of("blue", "violet", "orange", "green", "red", "gray", "id1", "id2", "id3");
 
     private final ObjectNode json = JsonNodeFactory.instance.objectNode().put("status", "").put("color", "gray");
     private final String name;
@@ -35,7 +35,7 @@ public final class NodeCard {
     /**
      * The word beside the node's name, such as its role.
      *
-     * @throws IllegalArgumentException unless the color is blue, violet, orange, green, red or gray
+     * @throws IllegalArgumentException unless the color is blue, violet, orange, green, red, gray, or id1 to id3 for a value
      */
     public NodeCard status(String word, String color) {
         json.put("status", word).put("color", checked(color));

@@ -308,7 +308,8 @@ function enliven(root, story, drawings, options) {
     };
     const [arrow] = picture.drawn().flown.map(one => [one, distance(one)]).filter(([, pixels]) => pixels <= 24)
       .sort((a, b) => a[1] - b[1])[0] ?? [];
-    const detail = arrow ? {time: story.time[arrow.s], from: story.from[arrow.s], to: story.to[arrow.s]} : null;
+    const twins = arrow && range(count).filter(i => ["kind", "time", "from", "to"].every(key => story[key][i] === story[key][arrow.s]));
+    const detail = arrow && {time: story.time[arrow.s], from: story.from[arrow.s], to: story.to[arrow.s], nth: twins.indexOf(arrow.s)};
     svg.dispatchEvent(new CustomEvent("ds-touched", {bubbles: true, detail}));
   }
   svg.addEventListener("click", e => {

@@ -49,7 +49,7 @@ function WalkBoard(graph) {
     said.className = `lv-said ${isLoop ? "lv-success" : open.length > 1 ? "" : "lv-warning"}`;
     said.replaceChildren(last, make("b", {}, verdict), " ",
       isLoop ? `You have been here before, ${earlier ? "after step " + earlier : "at the start"}: this loop can repeat forever. `
-        : taken.length ? "" : "Nothing happens until you deliver a message.",
+        : taken.length ? "" : "Nothing happens until you say so.",
       ...other ? [make("p", {}, "The last two steps commute: either order leads here. ", button("Take them in the other order", swap))] : []);
   }
 

@@ -91,8 +91,9 @@ name.addEventListener("input", () => {
 
 /** The reader may have clicked a message in the ordinary diagram, to start the engine: web/shared/live.js. */
 function chooseTouched() {
-  const {story, messages} = first, {time, from, to} = memory.touched ?? {};
-  const message = [...messages.values()].find(({send}) => story.time[send] === time && story.from[send] === from && story.to[send] === to);
+  const {story, messages} = first, {time, from, to, nth} = memory.touched ?? {};
+  const message = [...messages.values()]
+    .filter(({send}) => story.time[send] === time && story.from[send] === from && story.to[send] === to)[nth];
   if (message) actions.choose({message});
 }
 

@@ -1,11 +1,15 @@
-package distsys.see.blocks;
+package distsys.see.interactive;
 
+import distsys.see.Shown;
+import distsys.see.blocks.BlocksScene;
+import distsys.see.blocks.Copies;
+import distsys.see.blocks.Logs;
 import distsys.see.scene.Flipbook;
 import java.util.List;
 import java.util.Set;
 
 /** Logs that a program describes step by step, where there is no trace to read them from. */
-public final class LogSteps implements Logs {
+public final class LogSteps implements Logs, Shown {
 
     private final Flipbook book;
     private final BlocksScene scene;
