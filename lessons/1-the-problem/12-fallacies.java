@@ -341,7 +341,7 @@ sharedDay(CarefulTill::new, ManagedOffice::new)
 // sender's address proves nothing, because anyone can write it. Against such a **forgery**, the office adds a *seal*: a value that is
 // computed from the message and a secret that only the office and the till know. Its proper name is a **message authentication code**.
 //
-// A seal does not stop Mallory from sending a genuine message again, a **replay**; that takes a number inside the sealed text. Nor does it
+// A seal does not stop Mallory from resending a genuine message, a **replay**; to stop that, put a number in the sealed text. Nor does it
 // hide the message, which takes **encryption**. A firewall, which blocks traffic from outside, replaces none of these: one infected laptop
 // is already behind it.
 

@@ -192,7 +192,8 @@ reveal(edge, shortestFatalOutage(() -> new Web(280), Database::new))
 // trigger would report 300. Below 150, the site is *stable*. Between 150 and 300 it is *vulnerable*: all looks well, until a trigger starts
 // the loop. Many systems are left vulnerable on purpose, since ours would need nearly twice the hardware to be stable.
 //
-// So rather than buy hardware, or turn away half of the users in every storm, let's **fix the loop**.
+// Without that hardware, an operator must end each storm by turning users away until the demand is below 150, not just below 300. Even
+// then, the next trigger could start it again. So let's **fix the loop** instead.
 //
 // ## 4 · Cut the loop at the server
 //
@@ -224,7 +225,7 @@ class NewestFirst extends Database {               // LIFO
 }
 
 // %% [markdown]
-// Try each design in our picture. Which ones turn the late replies into timely ones?
+// Try each design in the picture below. Which ones turn the late replies into timely ones?
 
 // %%
 var remedies = new LinkedHashMap<String, Supplier<Database>>();

@@ -75,7 +75,7 @@ oneRead()
 // its own copy. That is `EachAlone`. Our chunkservers, cs1 to cs3, count offsets in *blocks* of 1 MB, and for now every record takes one.
 //
 // Or one replica, the **primary**, could choose for all. It forwards each write to the other two, which are called *backups*, or in GFS,
-// **secondaries**. That is `NoWaiting`, with cs1 as the primary.
+// **secondaries**. One of them can take over if the primary fails. This second idea is `NoWaiting`, with cs1 as the primary.
 
 // %%
 class EachAlone extends BasicChunkserver {
@@ -105,7 +105,8 @@ twoAttempts(unordered, early)
 // single offset that we could tell her. Replicas stay alike only if they make the same changes *in the same order*.
 //
 // The master could choose that order, but then it would have to take part in every write, so it appoints a primary for each chunk. GFS
-// calls a change to a chunk a **mutation**. The primary numbers them, so that the secondaries keep its order even if one overtakes another.
+// calls a change to a chunk a **mutation**. The primary numbers its mutations, so that the secondaries can apply them in the same order
+// even if one overtakes another.
 //
 // Now switch the picture to the primary. The order is the same everywhere, but cs3 is cut off before Cy's turn. Cy is told "done", and a
 // reader who asks cs3 won't find his record. Waiting for a majority would not help, because a GFS reader asks only *one* replica, and it

@@ -40,7 +40,7 @@ wholeTable()
 // The server could keep the prices in memory, but a crash would erase them. It could write a new file for every change, but there would
 // soon be millions. So it combines three places:
 //
-// - It appends each change to one file, the **commit log**, before it acknowledges it. Only a server that restarts ever reads the log.
+// - It appends each change to one file, the **commit log**, before it acknowledges it. The log is read only after a failure.
 // - It also puts the change into the **memtable**, a sorted map in memory, where reads can find it quickly.
 // - When the memtable is full, it **flushes** it to a new file, and starts again with an empty memtable and log. Such a file is an
 //   **SSTable**: it is sorted by key, and never changes.

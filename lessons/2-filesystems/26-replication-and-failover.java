@@ -346,7 +346,8 @@ drawFailover(unfenced, lost(unfenced.nodes()))
 // **B is lost because the old primary kept working.** When B reaches n3, n2 is already the primary. But n3 has not yet heard of epoch 2, so
 // it helps n1 to acknowledge a write that n2 knows nothing about. Two servers are acting as the primary, which is called *split brain*.
 //
-// Promoting n3 would have saved this run, but a better choice does not cure split brain. We have to stop the old primary first.
+// Promoting n3 would have saved this run, but a better choice does not cure split brain. If n1 could still reach n2, it would go on
+// acknowledging writes that n3 never sees. We have to stop the old primary first.
 //
 // ## 5 · With the fence
 //
@@ -408,8 +409,8 @@ var howMany = "n1 acknowledges a write once two of its four backups have it. "
 predict(howMany, "", "1", "2", "3", "4")
 
 // %% [markdown]
-// Now run the failover yourself. First get A to survive, and then see whether that is enough. What changes if n1 waits for one backup, or
-// for all four?
+// Now run the failover yourself. Ann writes A before it, and sends B to n1 afterwards. First get A to survive, and then see whether that is
+// enough. What changes if n1 waits for one backup, or for all four?
 
 // %%
 class Patient extends Replica {            // waits for several backups
@@ -428,7 +429,7 @@ new FenceGroups(Patient::new, Supervisor::new, Ann::new, nodes -> lost(nodes)).p
 
 // %% [markdown]
 // The fenced group must overlap *every* group that could acknowledge a write, like lesson 14's quorums. So if a write must be on *w* of *n*
-// servers, counting the primary, **fence at least *n* − *w* + 1**.
+// servers, counting the primary, **fence at least *n* − *w* + 1**. Then the rest are too few to acknowledge a write.
 
 // %% jupyter={"source_hidden": true}
 // The answer: the smallest fence that loses no write
@@ -573,8 +574,8 @@ distsys.levels.Levels.named("the-longer-log")
 //
 // The fence protects acknowledged writes, but it leaves four problems open.
 //
-// **Ann may not know what became of a write.** In section 5, B arrived just after the fence, and vanished. *Try it:* send B at 285 ms, so
-// that it reaches n3 just before the fence, and it survives. If Ann gets no answer, she cannot tell which happened, so she retries. The
+// **Ann may not know what became of a write.** In section 5, B reached n3 just after the fence, and vanished. Send it at 285 ms instead, so
+// that it arrives just before the fence, and it survives. If Ann gets no answer, she cannot tell which happened, so she retries. The
 // servers therefore need the duplicate filter of [lesson 13](../1-the-problem/13-rpc-and-threads.ipynb), with the request ids in the log,
 // so that the new primary knows them too.
 //

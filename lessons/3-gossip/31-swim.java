@@ -227,7 +227,7 @@ knob("n3's delay (ms)", delays, delay -> whoSuspectsWhom(slowed(noSecondChance, 
 
 // %% [markdown]
 // One slow node wrecks the cluster. The others declare n3 dead, so a storage system would start copying all its data. But n3 also gets its
-// acks late, so it declares healthy nodes dead, and gossip spreads that too. Their protests, the diamonds, change nothing. Find the
+// acks late, so it declares healthy nodes dead, and gossip spreads that too. The victims protest (the diamonds) in vain. Find the
 // smallest delay that does this, and compare its round trip with the period.
 //
 // So a failed probe should only make the target a **suspect**. Unlike in lesson 14, that is not yet a verdict: a suspect is still a member,
@@ -461,7 +461,7 @@ grade("31-belief", MyBelief.class)
 //
 // Our faults were mild: a broken link, a slow node, one crash. In production, the cable between two racks may be out for a whole minute,
 // and each side then declares the other dead. Do they find each other again when it is back? [Lesson 32](32-memberlist-and-serf.ipynb) puts
-// that to Consul's SWIM library.
+// that question to Consul's SWIM library.
 
 // %% [markdown]
 // ## Going further

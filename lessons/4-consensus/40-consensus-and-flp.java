@@ -375,8 +375,8 @@ tippingPoint()
 // depends on who receives *x*.
 //
 // **Case 1: another process receives *x*.** Each of the two receivers sees only its own message, so neither can tell which came first.
-// Their steps *commute*, as you may have seen in the game: both orders end in the same configuration. But that cannot be settled both on 0
-// and on 1.
+// Their steps *commute*, as you may have seen in the game: both orders end in the same configuration. But that configuration cannot be
+// settled both on 0 and on 1.
 //
 // **Case 2: *p* receives both.** Then only *p* knows the order, so we can use the trick of part 1. Let *p* fall silent at the tipping
 // point. It is not indispensable, so the others decide without it, say 0. That is the path "p falls silent" below.

@@ -53,7 +53,7 @@ twoWinners()
 // ### Attempt 2: accept only the first proposal
 //
 // What if an acceptor votes only once? We play the network by hand: `accept("P", "A")` means that P's proposal reaches only A. A third
-// proposer, R, wants juice.
+// proposer, R, wants juice, and uses ballot 3.
 
 // %%
 var attempt2 = whiteboard().votingOnce()
@@ -147,7 +147,7 @@ assert office(Unbound::new).play().after(teaChosen).solution().isEmpty() : "once
 teaAndCoffee
 
 // %% [markdown]
-// When Q asks after tea has been chosen, one of any two replies reports it. That settles your guess.
+// When Q asks after tea has been chosen, at least one of any two replies reports it. That settles your guess.
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction
@@ -158,9 +158,9 @@ reveal(question, whiteboard(1, 2).prepare("P", "A B").accept("P", "A B")
 // %% [markdown]
 // ### Attempt 4: keep a promise
 //
-// You can win the board by letting Q ask while P's tea is still in flight. Q would need to know what lower ballots will achieve in the
-// future. It cannot predict that, but it can prevent it: an acceptor that answers `Prepare` **promises never to accept a lower ballot
-// (rule 3)**. After a win, press **Try it with the rule** to replay your moves. Here is one such race, with rules 1 to 3.
+// Both drinks can be chosen if Q asks while P's tea is still in flight. Q would need to know what lower ballots will achieve in the future.
+// It cannot predict that, but it can prevent it: an acceptor that answers `Prepare` **promises never to accept a lower ballot (rule 3)**.
+// Once you have won on the board, press **Try it with the rule** to replay your moves. Here is one such race, with rules 1 to 3.
 
 // %%
 var race = whiteboard(1, 2, 3).prepare("P", "A B").prepare("Q", "B C")
@@ -168,8 +168,8 @@ var race = whiteboard(1, 2, 3).prepare("P", "A B").prepare("Q", "B C")
 race
 
 // %% [markdown]
-// Tea needs a vote from at least one member of the majority that promised Q. Either that member has voted already, and reports it, or it
-// never will. Two ballots are now safe, so let's add a third.
+// Tea needs a vote from at least one member of the majority that promised Q. Either that member has already voted for tea, and tells Q so,
+// or it never will. Two ballots are now safe, so let's add a third.
 
 // %%
 PaxosWhiteboard threeBallots(int... rules) {
@@ -180,7 +180,7 @@ PaxosWhiteboard threeBallots(int... rules) {
 threeBallots(1, 2, 3)
 
 // %% [markdown]
-// R hears of one vote for coffee and one for tea, so counting votes does not help. It cannot see C, and picks the wrong one.
+// B and C have chosen coffee, but R does not hear from C. It hears of one vote for each drink, so counting does not help, and it picks tea.
 //
 // ### Attempt 5: take the vote with the highest ballot
 //
@@ -399,8 +399,8 @@ grade("42-paxos", MyPaxos.class)
 //    assumption applies.
 // 6. The proposer of *n* adopts the value of ballot *k* (rules 2 and 4). So it proposes *v*.
 //
-// So **at most one value is chosen**. The proof never mentions time, and does not need any message to arrive. That is why, with the rule
-// in place, no order of deliveries wins the board.
+// So **at most one value is chosen**. The proof never mentions time, and does not need any message to arrive. That is why, with rule 3 in
+// place, no order of deliveries on the board gets both drinks chosen.
 
 // %% [markdown]
 // ### Stage 2: two proposers
@@ -418,7 +418,7 @@ grade("42-paxos", MyPaxos.class)
 // %% [markdown]
 // ## 5 · Duelling proposers
 //
-// Paxos is safe, but does it always choose a value? A proposer that is refused tries again, with a higher ballot.
+// Paxos is safe, but does it always choose a value? A proposer that gets too few replies tries again, with a higher ballot.
 
 // %%
 var duelling = whiteboard(1, 2, 3, 4, 5).prepare("P", "A B")
@@ -674,7 +674,7 @@ byBallot(largeEnough)
 //
 // 1. Two proposers: Q hears only from an acceptor that missed the chosen tea, and proposes coffee.
 // 2. Two: Q hears of the vote for tea, and proposes coffee anyway.
-// 3. Two: the race that wins the board.
+// 3. Two: the race on the board in section 2.
 // 4. Three: the run that you have just seen.
 // 5. Three: an acceptor that missed Q's `Prepare` accepts coffee, and then lets P's late tea overwrite it. R hears only of tea.
 // </details>

@@ -366,8 +366,8 @@ distsys.levels.Levels.named("unsaved-vote")
 // Let two servers time out. The third votes for one of them, crashes and forgets that vote, and then votes for the other.
 // </details>
 //
-// A server that forgets its vote is as bad as one that may vote twice, like n2 in our picture. That is why the term and the vote must be on
-// disk *before* the reply leaves. The role need not be saved, since it is always safe to restart as a follower.
+// A server that forgets its vote can vote twice, as n2 did when you switched off rule 3. That is why the term and the vote must be on disk
+// *before* the reply leaves. The role need not be saved, since it is always safe to restart as a follower.
 //
 // The other rules are needed too, and the model checker can [show you why](#Is-every-rule-needed?).
 

@@ -134,8 +134,8 @@ grade("45-commit", MyCommit.class)
 thirteenEntriesVanish()
 
 // %% [markdown]
-// After one more write, every log will equal the leader's, which costs f eight entries and the others five. Each of them held some client's
-// write. Yet Raft breaks no promise, because none was committed, so no client can have been told that its write had succeeded.
+// After one more write, every log will equal the leader's, which costs f eight entries and the others five in all. Each of these held some
+// client's write. Yet Raft breaks no promise, because none was committed, so no client can have been told that its write had succeeded.
 //
 // ### The consistency check and log repair
 //
@@ -329,7 +329,7 @@ consistency
 // Without the rule, f accepts the first request, because it has *some* entry 10. Both logs now end in the same entry, but they differ from
 // index 4 to 10, so log matching is broken. The leader believes that f has its whole log, and f would apply seven wrong commands.
 //
-// The other two rules deal with outdated requests. If a delayed, shorter request arrives after a newer one, it must not cut off entries
+// Rules 4 and 2 deal with outdated requests. If a delayed, shorter request arrives after a newer one, it must not cut off entries
 // that the follower has already acknowledged. That is why a follower [deletes only on a conflict](#Late-requests). And a leader that has
 // been replaced without knowing it keeps sending entries, which may conflict with its successor's committed ones. That is why `accept`
 // begins by rejecting any request from an earlier term.
@@ -508,7 +508,7 @@ grade("45-commit", MyCommit.class)
 // ### What a real service adds
 //
 // Reads need care too, because a leader that has been replaced without knowing it would serve stale ones. The simplest cure is to put each
-// read in the log, like a write, although there are [two cheaper ways](#Three-ways-to-read). Lesson 47 builds one of them.
+// read in the log, like a write, although there are [two cheaper ways](#Three-ways-to-read). Lesson 47 explains one of them.
 //
 // A log also cannot grow forever, so databases such as etcd and CockroachDB replace its start with a **snapshot**, a saved copy of the
 // state machine. The elective [lesson 45b](45b-raft-as-a-service.ipynb) covers that, and how to add and remove servers.

@@ -395,7 +395,7 @@ jointDiagram(growing)
 // ## The next problem
 //
 // Every request so far has gone through the log. But most requests only read, and it seems wasteful to save those on every disk. Can a
-// server simply answer from its own copy? That is the question of [lesson 47](47-raft-in-the-wild.ipynb).
+// server simply answer from its own copy? That is one of the questions in [lesson 47](47-raft-in-the-wild.ipynb).
 
 // %% [markdown]
 // ## Going further

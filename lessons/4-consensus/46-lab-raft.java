@@ -636,7 +636,8 @@ var repairs = RaftScripts.repair(Cued::new);
 repairs
 
 // %% [markdown]
-// S2's entry 3 is wrong, not missing, so the leader steps back by only one. Compare the log that is too short. (`match` is `matchIndex`.)
+// S2's entry 3 is wrong, not missing, so the leader steps back by only one. Now choose "is too short", and one refusal skips all the
+// missing entries. (The marker `match` is `matchIndex`.)
 //
 // - Put both rules into `onAppendEntries`.
 // - When `onAppended` gets a refusal, lower `nextIndex` to just past the index that it names, and replicate again. A duplicate refusal then
@@ -666,7 +667,8 @@ grade("46-raft-log", MyRaft.class)
 // %% [markdown]
 // ### Part B, stage 5: figure 8
 //
-// Your Raft can still lose a committed note, in the way that you saw in [lesson 45](45-raft-log.ipynb) and figure 8 of the paper.
+// Your Raft can still lose a committed note, in the way that you saw in [lesson 45](45-raft-log.ipynb) and figure 8 of the paper. S1 and S5
+// each append an entry at index 2, in terms 2 and 3, and crash. Then S1 leads again, and gets its old entry onto a majority.
 
 // %% tags=["recorded"]
 // Recorded: figure 8, with and without the second half of rule 11
@@ -699,7 +701,7 @@ var eight = RaftScripts.figureEight(CountsAny::new, Scripted::new);
 eight
 
 // %% [markdown]
-// Your class behaves like the first choice. Step to where S1, now in term 4, commits its entry of term 2, and then watch S5 erase it. Run
+// The first choice is what your class does. Step to where S1, now in term 4, commits its entry of term 2, and then watch S5 erase it. Run
 // the check before you change anything, and it will steer your cluster into such a run.
 //
 // Now try the third choice. Once a majority has an entry of the current term, no server that lacks it is up to date enough to win.
@@ -707,9 +709,9 @@ eight
 // **Rule 11, second half. A leader commits an entry by counting copies only if it is from its own term.** Earlier entries are committed
 // along with it.
 //
-// Add this condition to `advanceCommitIndex`. The old entry then stays uncommitted, so overwriting it breaks no promise. The price is that
-// inherited entries may have to wait for the next command. Production systems avoid that by appending a no-op, an entry that does nothing,
-// when they win; you need not.
+// Add this condition to `advanceCommitIndex`. As in the second choice, the old entry then stays uncommitted, so overwriting it breaks no
+// promise. The price is that inherited entries may have to wait for the next command. Production systems avoid that by appending a no-op,
+// an entry that does nothing, when they win; you need not.
 //
 // **Part B requires** that all servers commit the same commands, even if some crash for good. While a majority can be reached, a note is
 // committed on every reachable server within 2 s, and `propose` returns 0 on a server that does not lead. While there are no new requests,

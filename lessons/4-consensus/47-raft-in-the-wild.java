@@ -22,8 +22,8 @@ lesson("47-raft-in-the-wild", "0.1")
 everyoneAsksTheStore()
 
 // %% [markdown]
-// If the store is down, the web servers cannot start. If it gives two answers, they save their orders in different databases. You are in
-// charge of it, and must decide how many servers to run, where to put them, and which of them may answer. All three decisions turn on the
+// If the store is down, the web servers cannot start. If it gives two answers, they save their orders in different databases. You run the
+// store, and must decide how many servers it needs, where to put them, and which of them may answer. All three decisions turn on the
 // majority, which we will call a *quorum*, as in lesson 14.
 //
 // | | |
@@ -46,7 +46,7 @@ everyoneAsksTheStore()
 // what the last one decided. No human has to choose the right copy, so a leader's crash costs only an election.
 //
 // How many servers does the shop need? Three tolerate one failure, and so do four, whose quorum is three. But servers also go down on
-// purpose, for upgrades. With **five, one can be down for its upgrade when another crashes**. More servers would add no room, since each
+// purpose, for upgrades. With **five, one can be down for its upgrade when another crashes**. More servers would add no storage, since each
 // holds all the data, and would give the leader more copies to send. So we take five.
 //
 // ## 2 · What a write costs
@@ -135,7 +135,7 @@ var fewest = "Five servers must keep working if any one city is lost. "
 predict(fewest, "", "2", "3", "4", "5")
 
 // %% [markdown]
-// Here you play both the fault and the leader. Writes go on as long as you can keep the two groups apart. Try this for each placement:
+// Here you play both the fault and the leader. Writes go on as long as some quorum has no lost server in it. Try this for each placement:
 //
 // 1. Lose nothing, and find the fastest quorum.
 // 2. Take out each city in turn, and find a quorum among the servers that are left.
@@ -145,7 +145,7 @@ loseAndCommit(trips, "A A B B C", "A A A B B")   // two placements; try your own
 
 // %% [markdown]
 // To survive the loss of any one domain, the others must hold a quorum. So no domain may hold a quorum by itself, and **every write has to
-// wait for another domain**. The placement that commits in no time is fast for the very reason that it is fragile.
+// wait for another domain**. `A A A B B` can commit within city A, and is fast for the very reason that it is fragile.
 
 // %%
 // The most even placements in two, three, four and five cities
@@ -184,7 +184,8 @@ grade("47-placement", MyPlacement.class)
 // ## 4 · What a read costs
 //
 // An address changes once a month, but is looked up all day. Must a read pay for a quorum too? Let's try without, on just three servers.
-// Ann moves the database, and once her write is acknowledged, Bob asks for the address. The server that he asks answers from its own copy.
+// Ann moves the database. Once her write is acknowledged, Bob starts a web server, and asks for the address. The server that he asks
+// answers from its own copy.
 
 // %% jupyter={"source_hidden": true}
 // Drawing: Bob asks a leader that has been replaced
@@ -200,14 +201,15 @@ bobReadsTheOldAddress()
 // We could put each read in the log, but then every lookup would be written to every disk. It is enough to ask a quorum, without storing
 // anything. This way of reading is known as **ReadIndex**:
 //
-// 1. *After* the read has arrived, the leader starts a numbered **round**, in which it asks the others to confirm its term.
-// 2. It waits until a quorum, counting itself, has confirmed that round. A successor would have been elected by a quorum too, and the
+// 1. *After* the read has arrived, the leader starts a numbered **round**, in which it asks the others to confirm its term. Earlier replies
+//    will not do, because there may have been an election since they were sent.
+// 2. It waits until a quorum, counting itself, has confirmed that round. A successor would have been elected by a quorum too, and a
 //    server in both would refuse. So n0 never answers, and Bob must try another server.
 // 3. A new leader may not know which of its entries are committed, so it also waits until it has committed one of its own term
 //    ([lesson 45](45-raft-log.ipynb)). Then it answers from its own copy.
 //
 // The result is a **linearizable read**: it seems to take effect at one moment between its request and its reply, so it is never stale.
-// You can [build it one failure at a time](#Building-a-safe-read) below. Here is its price in our five cities, with the leader in A:
+// You can [build it one failure at a time](#Building-a-safe-read) below. Here is its price, with the leader in city A and Bob in E:
 
 // %%
 double[] costs = readTimes(trips, 'E');          // Bob is in E
@@ -296,7 +298,7 @@ grade("47-reads", MyReads.class)
 //
 // 1. **A quorum buys one answer, despite failures.** Five servers carry on without any two, and no human has to step in.
 // 2. **It costs a round trip to the fastest quorum,** and there is no answer without one.
-// 3. **To survive the loss of a site, every quorum must span sites.** That takes at least three sites, and every write pays for distance.
+// 3. **Surviving the loss of any one site takes at least three sites.** None may hold a quorum, so every write pays for distance.
 // 4. **A safe read pays the same price.** The leader asks a quorum after the read arrives. Cheaper reads bet on timing, or may be stale.
 //
 // Test yourself:
@@ -637,7 +639,7 @@ twoReads(SharingLeader::new).play().original(twoReads(OldLeader::new)).named("sh
 // and the old database should refuse its orders.
 //
 // Our model leaves out the time that disks take, which makes real writes slower than confirmed reads. Real servers also apply entries
-// in the background, so step 5 may have to wait. And a real follower contacts the leader for you, instead of refusing.
+// in the background, so step 5 of ReadIndex may have to wait. And a real follower contacts the leader for you, instead of refusing.
 
 // %% [markdown]
 // ### The same experiment with etcd
@@ -905,7 +907,7 @@ MicroRaft.tried(() -> {
 // writes, since the last ones may have reached only the lost servers. So replace failed servers early. And keep backups: Raft faithfully
 // replicates a bug or a mistaken delete.
 //
-// **Quorum leases** are a fourth way to read. For a limited time, writes to some keys must be confirmed by all of a chosen set of replicas,
+// **Quorum leases** are one more way to read. For a limited time, writes to some keys must be confirmed by all of a chosen set of replicas,
 // so each of those can answer linearizable reads locally. The price is that if one fails, those writes wait until its lease expires.
 //
 // Applications build on three operations:

@@ -179,8 +179,8 @@ accountChart(sequenced).rows("A", "sequencer", "B")
 // changes can safely be replayed after a crash. But each is computed from the state that the previous ones produce: `x = 2` makes sense
 // only after `x = 1`. And for speed, the leader sends many without waiting for the earlier ones to be acknowledged; this is *pipelining*.
 //
-// Paxos (lesson 42) decides every slot separately: a new leader asks a majority, and for each slot takes the value of the latest leader.
-// Watch what that permits:
+// Paxos (lesson 42) [decides every slot of a log separately](42-paxos.ipynb#From-one-value-to-a-log): a new leader asks a majority, and for
+// each slot takes the value of the latest leader. Watch what that permits:
 //
 // | what happens | the leader's slot 1 | its slot 2 |
 // |---|---|---|

@@ -180,7 +180,7 @@ distsys.levels.Levels.named("which-gate")
 pickTheMajorities()
 
 // %% [markdown]
-// Of the three majorities that Eve could hear from, how many give her the old gate?
+// Suppose that Bob has read 31. Of the three majorities that Eve could hear from, how many give her the old gate?
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from the run that the picture starts with
@@ -191,7 +191,7 @@ reveal(question, areMajoritiesEnough(withoutWriteBack()))
 //
 // <!-- end of reveal -->
 //
-// Why may Eve not get 12, when Ann's write is still in progress? Here are the same reads as bars.
+// Ann's write is still in progress, so why is it wrong for Eve to get 12? Here are the same reads as bars.
 
 // %% jupyter={"source_hidden": true}
 // Drawing: Bob gets the new gate, and Eve the old one
@@ -305,8 +305,8 @@ class Replica extends ReplicaBase {
 // Bob's read returned before Eve's began, and their majorities share a replica, so she had to find his version or a newer one. Had she been
 // writing, she would have picked a higher counter still. The same holds whenever one operation returns before another begins.
 //
-// Now line up the writes by version, and after each write put the reads that returned it, in the order of their calls. Our story becomes:
-// Ann writes 12, Ann writes 31, Bob reads 31, Eve reads 31. Every read returns the last write before it.
+// Now line up the writes by version, and after each write put the reads that returned it, in the order of their calls. With the write-back,
+// our story becomes: Ann writes 12, Ann writes 31, Bob reads 31, Eve reads 31. Every read returns the last write before it.
 //
 // It remains to place the points. Go along the line, and put each just after its own call or the previous point, whichever is later. Eve's
 // point could miss her bar only if an operation ahead of hers in the line began after she had finished. But we have just seen that such an

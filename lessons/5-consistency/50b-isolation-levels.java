@@ -315,7 +315,8 @@ dragBob(List.of(TRANSFER, DEPOSITS), LATEST_COMMIT, snapshots)
 // ### Stage 2: snapshots
 //
 // Add a history that keeps `read-committed` and breaks `snapshot-isolation`. What can a transaction that sees only committed values still
-// get wrong? Write a history as in stage 1, with each transaction in one piece, a result for every read, and no `commit`.
+// get wrong? The pictures interleave steps, but our notation does not. As in stage 1, write each transaction in one piece, with a result
+// for every read and no `commit`. Two that overlap look like this: `Ann: read x nothing | Bob: write y 1`.
 
 // %%
 grade("50-separations", MySeparations.class)
@@ -342,7 +343,7 @@ predict(question, "", "neither", "only the first", "both")
 // %% [markdown]
 // ### The operators, on our database
 //
-// Each reads s1 and s2, and writes 0 only if the other's server is up. At first, both read before either of them commits.
+// Each operator reads s1 and s2, and writes 0 only if the other's server is up. As the picture starts, both read before either commits.
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the two operators, under snapshot isolation

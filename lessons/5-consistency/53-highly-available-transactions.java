@@ -65,8 +65,8 @@ availabilityMap(sticky)
 // there. *Try it:* make the clients sticky. Ann's own server always has her writes, and three more models turn green. They are **sticky
 // available**: Ann is served as long as she can reach *her* server.
 //
-// Our subject is the border on the left. The highest green box, *monotonic atomic view*, is the form of atomic visibility that our clerk
-// needs. We will build it with three rules, and then prove that the red boxes above it are out of reach.
+// Our subject is the left side, where green meets red. The highest green box, *monotonic atomic view*, is the form of atomic visibility
+// that our clerk needs. We will build it one rule at a time, and then prove that the red boxes above it are out of reach.
 //
 // ## 2 · Hide instead of waiting
 //

@@ -48,7 +48,8 @@ overtaken.timeline().rows("Ann", "shop").states("{free} free, {reserved.Ann-1} h
 // If the order and the stock changed in one transaction, they could never disagree. Across machines, that takes the two-phase commit of
 // [lesson 41](../4-consensus/41-commit-protocols.ipynb), which has two costs. A machine that has voted yes keeps its data locked until it
 // hears the decision, so other buyers queue behind it. And a transaction can commit only if *all* its machines are up. If each is up 99% of
-// the time, a hundred are all up only 37% of the time. In 2007 Helland observed that builders of very large systems therefore did without.
+// the time, a hundred are all up only 37% of the time. In 2007 Helland observed that builders of very large systems therefore avoided such
+// transactions.
 //
 // What do they do instead? A growing shop keeps adding machines and moving data onto them, so it must declare which data belongs together.
 // An **entity** is a collection of data with a unique key: one order, one customer, the *stock* of one product. It lives on one machine at
@@ -285,6 +286,7 @@ reveal(question, "note the Cancel, and refuse the Reserve")
 
 // %% [markdown]
 // Waiting for the `Reserve` would not work, because it may have been lost, and Ann would then never get a response.
+//
 // <!-- end of reveal -->
 //
 // So a stock should not ask "have I seen this message before?" but "what has happened to this order so far?" Helland calls the answer an
@@ -325,7 +327,7 @@ cards(sale.view()).row("set aside", "{orders.order-7}").row("tables", "{activiti
         .title(outcome(sale))
 
 // %% [markdown]
-// Press **Play** to follow the four steps. The order shows its two activities, one for each stock. (`Shelf` is our version of
+// Press **Play** to follow the four steps. The order's card shows its two activities, one for each stock. (`Shelf` is our version of
 // your `MyStock`.)
 //
 // **Why does Ann get both or neither?** Only one entity decides, in one local transaction, and it never changes a saved decision. It

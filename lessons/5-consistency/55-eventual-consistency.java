@@ -88,6 +88,7 @@ selling
 //
 // Bookings do not prevent the third ticket: cut the link, and sell at both desks. But after the merge the desks *know*, and can do
 // something about it. Here is such a desk. A passenger sends it `Buy` and gets a `Reply`, and desks send each other a `Report`.
+// (The interface `Desk` only lets the picture call its methods.)
 
 // %%
 class TicketDesk extends Node<Object> implements Desk {
@@ -227,8 +228,8 @@ totals(probed, probed.node(PARIS).limit)
 // %% [markdown]
 // ### Stage 2: replicas meet
 //
-// Now the desks' replicas of Ann's cart must converge too. Write `known()`, which returns the changes to pass on to another replica's `hear`.
-// Like a desk's report, it must be enough for a replica that has missed anything, or everything.
+// Now the desks' replicas of Ann's cart must converge too. Write `known()`, which returns the changes to pass on to another replica's
+// `hear`. Like a desk's report, it must be enough for a replica that has missed anything, or everything.
 //
 // Changes now arrive in any order. If "remove a book" overtakes "add a book", the cart must still end up empty. Does yours?
 //
@@ -241,9 +242,9 @@ grade("55-cart", MyCart.class)
 // %% [markdown]
 // ## 3 · Who gets the apology?
 //
-// Back to Ann and Bob. So far, they find out at the gate. The desks could tell them much sooner, by checking the invariant after every
-// merge. They cannot just delete a booking, because its owner has been promised a seat and may have booked a hotel. An apology is a new
-// action: "We are sorry. Here is a seat on tomorrow's flight, and a voucher."
+// Back to Ann and Bob, who both have a ticket for the last seat. So far, they find out at the gate. The desks could tell them much sooner,
+// by checking the invariant after every merge. They cannot just delete a booking, because its owner has been promised a seat and may have
+// booked a hotel. An apology is a new action: "We are sorry. Here is a seat on tomorrow's flight, and a voucher."
 //
 // Who keeps the last seat? First come, first served sounds fair: a desk goes through its bookings in the order in which it learned of them,
 // and apologizes to those that do not fit.
@@ -359,7 +360,7 @@ knob("an apology costs (dollars)", List.of(100, 500, 2_000, 10_000, 100_000),
 // The desks can **coordinate**, for example by leaving every decision to Paris. That brings back the waiting. Or they can divide the
 // seats in advance, so that each desk has a share that only it may sell. Such a share is held in **escrow**. The shares add up to the
 // number of seats, so the invariant holds whatever the network does. Here are our last two seats again, and each desk owns one. This time
-// Ann and Bob both come to Paris.
+// Ann and Bob both come to Paris, while the link is cut.
 
 // %%
 class EscrowDesk extends TicketDesk {

@@ -224,11 +224,11 @@ writeThenRead((r, w) -> new Server(3, r, w))       // runs each case on three se
 // from more than that must find it. This gives **R + W > N**, the overlapping quorums of [lesson
 // 14](../1-the-problem/14-failure-modes.ipynb).
 //
-// Writing at `ALL` and reading at `ONE` overlaps too, but untick one of Ann's replicas, and her write fails. With three replicas, only
+// Writing at `ALL` and reading at `ONE` overlaps too, but then a single unreachable replica makes the write fail. With three replicas, only
 // `QUORUM` for both has the overlap and keeps working while one is down, so it is the usual choice. It also never waits for the slowest
 // replica.
 //
-// Even so, the store is not linearizable, because our argument covers only *acknowledged* writes. While a write has reached only A, one
+// Even so, Dynamo is not linearizable, because our argument covers only *acknowledged* writes. While a write has reached only A, one
 // read may hear from A and B and return it, and a later read may hear from B and C and miss it. Lesson 50's ABD prevents that by writing
 // back before it responds, but Dynamo does not.
 //
@@ -244,14 +244,15 @@ twoWriters()
 
 // %% [markdown]
 // No choice of replicas helps. The quorums do overlap, but a replica that gets both carts discards one, and no client sees an error. Switch
-// to siblings, and it keeps both. **A quorum finds the latest write; it does not merge concurrent ones.** Cassandra compares timestamps for
-// each column of each row, so the cure is to give every item its own row.
+// to siblings, and it keeps both. **A quorum finds the latest write; it does not merge concurrent ones.** Cassandra stores rows, and
+// compares timestamps for each column of each row. So the cure is to give every item its own row.
 //
 // ## 7 · Sloppy quorums and hinted handoff
 //
 // Now suppose that a partition separates A from both B and C. In Cassandra, a write at `QUORUM` through A fails, because its quorums are
 // *strict*: only the key's own replicas count. But Amazon wanted to accept every write. So in Dynamo, A goes further down the preference
-// list, to the substitutes D and E, and counts their replies instead. Reads do the same. This is a **sloppy quorum**.
+// list, to the next servers, D and E, and counts the replies of these *substitutes* instead. Reads do the same. This is a
+// **sloppy quorum**.
 //
 // But what if Bob is on the other side of the partition?
 

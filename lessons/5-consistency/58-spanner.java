@@ -117,7 +117,7 @@ predict(question, "", "4 ms", "8 ms", "16 ms")
 dragTheClocks(Shop::new)
 
 // %% [markdown]
-// With the wait off, the card's timestamp lies beyond the end of Ann's bar. That leaves time for Bob to pay, and to get a smaller one.
+// As the picture starts, the card's timestamp lies beyond the end of Ann's bar. That leaves time for Bob to pay, and to get a smaller one.
 // Waiting stretches her bar, and so pushes his payment later.
 
 // %% jupyter={"source_hidden": true}

@@ -356,9 +356,9 @@ bobsRead(stale, changeOfMind(Naive::new, asker).fault(cut).seed(78).run())
 // The others have elected n1, but the news cannot reach n0, which still believes that it leads. It cannot commit Ann's coffee, so she
 // tries n1. But n0 asks no other server before it answers Bob, and he gets a stale value.
 //
-// Now send the read through the log. Since n0 cannot commit Bob's `Get` either, he moves on to n1, and reads "coffee". Why is a read in
-// the log never stale? Ann's write was committed before Bob asked, and a committed entry is never displaced. So his `Get` can be committed
-// only at a later index, and is executed after her write.
+// Now switch the picture to **through the log**. Since n0 cannot commit Bob's `Get` either, he moves on to n1, and reads "coffee". Why is a
+// read in the log never stale? Ann's write was committed before Bob asked, and a committed entry is never displaced. So his `Get` can be
+// committed only at a later index, and is executed after her write.
 
 // %% [markdown]
 // ### Part B: reads that are never stale

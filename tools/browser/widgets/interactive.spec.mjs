@@ -23,9 +23,12 @@ async function byKeyboard(page, touch) {
 /** Playwright can only tap: https://chromedevtools.github.io/devtools-protocol/tot/Input/. */
 async function slide(page, control, isThere) {
   const session = await page.context().newCDPSession(page);
+  // The finger moves slowly by its events' clock, since Chromium ignores a tap that ends a fling.
+  let timestamp = Date.now() / 1000 - 60;
   const send = (type, ...touchPoints) =>
-    session.send('Input.dispatchTouchEvent', { type, touchPoints });
-  const { x, y, width, height } = await box(control), point = { x: x + width / 2, y: y + height / 2 };
+    session.send('Input.dispatchTouchEvent', { type, touchPoints, timestamp: timestamp += 0.5 });
+  const { x, y, width, height } = await box(control);
+  const point = { x: x + width / 2, y: y + height / 2 };
   await send('touchStart', point);
   for (let way = await isThere(); way; way = await isThere()) {
     point.x += 8 * Math.sign(way);
@@ -54,7 +57,9 @@ async function drive(page, kind, make) {
     `${hands.querySelector('.ds-caption').textContent} ${hands.querySelector('svg').ariaLabel}`);
   for (const touch of touchesOf(kind)) {
     await make(page, touch);
-    for (const words of touch.expected) expect(await shown(), JSON.stringify(touch)).toContain(words);
+    for (const words of touch.expected) {
+      await expect.poll(shown, JSON.stringify(touch)).toContain(words);
+    }
   }
 }
 
@@ -94,7 +99,7 @@ test('a bar follows the mouse, and Reset and printing show the first state', asy
 test.describe('on a phone in the dark', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, colorScheme: 'dark' });
 
-  test('each kind follows a finger, fits, and is accessible', { tag: '@full' }, async ({ page }) => {
+  test('each kind follows a finger, and is accessible', { tag: '@full' }, async ({ page }) => {
     const expectUsable = async () => {
       await expectNoOverflow(page);
       await expectNoViolations(page.locator('main'));

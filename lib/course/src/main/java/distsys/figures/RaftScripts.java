@@ -91,7 +91,7 @@ public final class RaftScripts {
         return Scenarios.of("S2’s log").add("has wrong entries", repairOf(server, " 1 1 2 2 2"))
                 .add("is too short", repairOf(server, " 1"))
                 .add("is up to date", repairOf(server, " 1 1 3"))
-                .title("The leader steps back until S2 accepts, and only then counts it")
+                .title("The leader counts S2 only once it accepts")
                 .subtitle("S1 wins term 4 and appends an entry; S3 is slow. "
                         + "Step through the messages, and watch the markers move.");
     }
@@ -115,7 +115,7 @@ public final class RaftScripts {
         return Scenarios.of("S1 counts copies")
                 .add("of any entry", figureEight(countsAny, ""))
                 .add("only of its own term’s", figureEight(correct, ""))
-                .add("likewise, and copies a new entry", figureEight(correct, "S1 write; "))
+                .add("of its own term’s, and adds one", figureEight(correct, "S1 write; "))
                 .title("S1’s entry 2 reaches a majority. Is it safe?")
                 .subtitle("S1 and S5 take turns to lead and crash. Choose a rule; you see how the "
                         + "run ends. Press Play, and watch index 2.");

@@ -259,7 +259,7 @@ public final class SeatSales {
             return Caption.bad("The desks agree on " + sales(counted) + ", but " + flying
                     + " passengers have tickets.", why);
         }
-        return Caption.good("Every ticket is counted once, and has a seat.", why);
+        return Caption.good("The total is right, and every ticket has a seat.", why);
     }
 
     /** How many keep a seat if each desk apologizes to all but the first that it heard of. */

@@ -69,8 +69,8 @@ public final class StormLoads {
                 .choice(OUTAGE, List.of("950", "1050", "2000"), "2000")
                 .choice(DATABASES, "1", "2")
                 .title("Does the overload outlive the outage?")
-                .subtitle("What each database is sent, and what it answers. A query with no "
-                        + "reply after 1 s is retried. Change the three settings.");
+                .subtitle("What each database is sent, and what it answers. With retries on, a "
+                        + "query with no reply after 1 s is sent again. Change the settings.");
     }
 
     /** The same after an outage of 2 s, with a choice of databases that starts at the last. */

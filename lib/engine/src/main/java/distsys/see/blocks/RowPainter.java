@@ -179,7 +179,8 @@ record RowPainter(Canvas canvas, Layout layout, int first, Casting casting, Tone
             int x = x(marker.position());
             int length = SHEET.width("small-word", marker.words());
             if (marker.shape() == Marker.Shape.AROUND) {
-                LogEntry.frame(canvas, marker.tone(), x - 1, top - 1, layout.cell() - 1, HEIGHT + 2);
+                LogEntry.frame(canvas, marker.tone(), x - 1, top - 1, layout.cell() - 1,
+                        HEIGHT + 2);
             }
             int wish = isAfter ? x + 7 : x + (layout.cell() - 3 - length) / 2;
             // Arrows and notes lie beyond the end of the logs.
@@ -204,8 +205,8 @@ record RowPainter(Canvas canvas, Layout layout, int first, Casting casting, Tone
             canvas.text("small-word", layout.left(), top + (hasNoLog ? 22 : layout.pitch() - 9),
                     SHEET.fit("small-word", note.words(), room));
         } else {
-            List<String> lines = SHEET.wrap("word", note.words(), layout.right() - layout.notes(), 2)
-                    .lines().toList();
+            int room = layout.right() - layout.notes();
+            List<String> lines = SHEET.wrap("word", note.words(), room, 2).lines().toList();
             for (int i = 0; i < lines.size(); i++) {
                 canvas.text("word", layout.notes(), top + 30 - 8 * lines.size() + 16 * i,
                         lines.get(i));

@@ -10,7 +10,8 @@ function pressable(element, pick) {
 }
 
 function Toggle({name}, pick) {
-  const element = make("button", {type: "button", "class": "ds-handle", "aria-label": name, ...OURS});
+  const element = make("button",
+    {type: "button", "class": "ds-handle", "aria-label": name, ...OURS});
   const enable = pressable(element, pick);
   return {element, update(control) {
     element.ariaPressed = String(control.value === 1);

@@ -297,10 +297,10 @@ function enliven(root, story, drawings, options) {
   }
   const focusMark = () => { if (tabStop) tabStop.focus({preventScroll: true}); };
   /** Tells the page which message is nearest, in case this is a run to touch that has no engine yet: web/shared/live.js. */
-  function announceTouch({target, clientX, clientY}) {
+  function announceTouch({clientX, clientY}) {
     const distance = ({g, l}) => {
-      const line = g?.querySelector("path");
-      if (l?.contains(target)) return 0;
+      const line = g?.querySelector("path"), {left, right, top, bottom} = l?.getBoundingClientRect() ?? {};
+      if (left <= clientX && clientX <= right && top <= clientY && clientY <= bottom) return 0;
       return !line ? Infinity : Math.min(...range(41).map(i => {
         const {x, y} = line.getPointAtLength(line.getTotalLength() * i / 40).matrixTransform(line.getScreenCTM());
         return Math.hypot(x - clientX, y - clientY);
