@@ -496,15 +496,15 @@ twoGroups((w, r) -> store(5, () -> new StoreWriter(w), () -> new StoreReader(r))
 // other. In general, after *f* crashes only *n* − *f* replicas answer, so *w* and *r* can be no larger. Two such groups are sure to overlap
 // only if 2(*n* − *f*) > *n*, so we need **n ≥ 2f + 1**: three replicas tolerate one failure, and five tolerate two.
 //
-// *Try it:* add `.crash(1, ms(5))` after `twoOfThree` in the last line above, and then crash replica 2 as well.
+// *Try it:* add `.crash(1, ms(5))` after `twoOfThree` in the last line of this section's first cell, and then crash replica 2 as well.
 //
 // With too many replicas down, the store stops, but it gives no wrong answer. The same happens on the smaller side of a partition, since
 // only one side can have a majority. That is the price of quorums, along with the extra copies and a round trip to a majority for every
 // read and write.
 //
 // **What our model leaves out.** The argument never mentions time, so it covers crash-stop, omission and timing failures alike. But it
-// relies on r2: if r2 lies, or restarts with an empty memory, the reader can get 0. Lies take [more replicas](#Replicas-that-lie), and
-// restarts mean that a replica must sync to disk *before* it acknowledges.
+// relies on the shared replica: if that one lies, or restarts with an empty memory, the reader can get 0. Lies take
+// [more replicas](#Replicas-that-lie), and restarts mean that a replica must sync to disk *before* it acknowledges.
 //
 // We also assumed that clients don't fail, and that the read begins after the only write. *During* a write, one read could return 42, and a
 // later one 0. Above all, we assumed that at most *f* replicas fail. If each of three is down 1% of the time, two are down together only

@@ -221,7 +221,7 @@ predict(held, "", "about half", "nine in ten", "all but a few", "all")
 // %% [markdown]
 // Now play the adversary yourself. Each message waits below its receiver until you click it. Beside the board, your path grows through the
 // configurations, and you lose when it reaches a univalent one. Can you get back to the start in six deliveries? (The game shows no round
-// numbers, since the same situation in a later round offers the same choices.)
+// numbers, since the same situation in a later round offers the same choices. It also hides votes that can no longer count.)
 
 // %% jupyter={"source_hidden": true}
 // The game

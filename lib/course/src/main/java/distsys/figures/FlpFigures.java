@@ -258,7 +258,7 @@ public final class FlpFigures {
 
     /** The colours of the signs for 0-valent and 1-valent. */
     private static String colorOf(String vote) {
-        return vote.contains("0") ? "orange" : vote.contains("1") ? "green" : "gray";
+        return vote.contains("0") ? "id1" : vote.contains("1") ? "id2" : "gray";
     }
 
     /** Prints how many configurations are critical, and returns the prediction's option for it. */

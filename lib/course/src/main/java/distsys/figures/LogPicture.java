@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Raft logs, given as their terms, with a step for each panel. It opens at the last. */
+/** Raft logs, given as their terms, with a step for each panel. */
 public record LogPicture(String title, Panel... panels) implements Logs, Shown {
 
     /**
@@ -74,13 +74,19 @@ public record LogPicture(String title, Panel... panels) implements Logs, Shown {
                 .noneMatch(Row::isViolation);
     }
 
+    /** The last panel in which an entry is marked, or else the last of all. */
+    private int still() {
+        return IntStream.range(0, panels.length)
+                .filter(i -> panels[i].rows().stream().anyMatch(row -> !row.markers().isEmpty()))
+                .max().orElse(panels.length - 1);
+    }
+
     private LogSteps steps() {
         List<Copies> steps = IntStream.range(0, panels.length).mapToObj(i -> new Copies(
                 panels.length == 1 ? "" : "step " + (i + 1) + " of " + panels.length,
                 panels[i].rows().stream().map(Row::drawn).toList(),
                 Caption.plain(panels[i].caption()), panels[i].messages())).toList();
-        return new LogSteps(title, panels.length == 1 ? panels[0].caption() : "", steps,
-                panels.length - 1);
+        return new LogSteps(title, panels.length == 1 ? panels[0].caption() : "", steps, still());
     }
 
     @Override public BlocksScene scene() {

@@ -40,7 +40,7 @@ public final class QuorumGroups {
                 .choice(SIZE, "3 of 5", "2 of 5")
                 .title("Can the reader miss a write that is complete?")
                 .subtitle("The writer changes 0 to 42 (version 1), and then the reader asks. "
-                        + "Tick the replicas that each of them reaches.");
+                        + "Tick the replicas that each of them hears from before it finishes.");
     }
 
     private static Fault cutOff(int client, List<Integer> group) {

@@ -156,10 +156,9 @@ public final class RaftLogFigures {
                             one.found().marked(asked, "")),
                     new Message(leader.name(), follower.name(),
                             "entry %d from term %d?".formatted(index, one.prevLogTerm()), false)));
-            if (index > 0) rejected.add(Marker.below(index, one.isAccepted() ? "yes" : "no", tone));
+            if (index > 0) rejected.add(Marker.below(index, "no", tone));
         }
         Row end = compared(follower, leader);
-        if (!end.isViolation()) end = end.marked(rejected, end.note());
         String title = "After request %d, the log of %s %s".formatted(requests.size(),
                 follower.name(), follower.terms().equals(leader.terms()) ? "equals the leader's"
                         : "keeps its extra entries, since nothing conflicts with them");
@@ -235,11 +234,15 @@ public final class RaftLogFigures {
                 : "survives";
         String title = isOnMajority ? "The framed entry reaches a majority, and " + fate
                 : "S1's first new entry has not reached a majority after three steps";
+        long ahead = c.stream()
+                .filter(row -> row.terms().getLast() > c.getLast().terms().getLast()).count();
         if (s5Wins) end.set(4, end.get(4).leading());
         return new LogPicture(title, step("(a)", List.of(), a, 0, hasOldEntry),
                 step("(b)", a, b, 4, hasOldEntry), step("(c)", b, c, 0, hasOldEntry),
-                new Panel("(d) S5 %s term %d. %s.".formatted(s5Wins ? "wins" : "loses", s5Term,
-                        title.replace("The framed entry reaches", "S1’s entry 2 reached")), end));
+                new Panel("(d) S5 %s term %d: %d of the 5 logs ended in a later term than its own."
+                        .formatted(s5Wins ? "wins" : "loses", s5Term, ahead) + " "
+                        + title.replace("The framed entry reaches", "S1’s entry 2 reached") + ".",
+                        end));
     }
 
     /** Only a leader adds an entry whose term is later than that of every entry before the step. */

@@ -62,8 +62,8 @@ public final class RaftWrites {
     /** The same write with crashes. Each run opens at its end. */
     public static Scenarios oneWriteWithCrashes() {
         var runs = new LinkedHashMap<String, Run<?>>();
-        runs.put("the leader, after one copy", leaderCrashes(true));
         runs.put("the leader, before any copy", leaderCrashes(false));
+        runs.put("the leader, after one copy", leaderCrashes(true));
         runs.put("one follower", threeWrites().crash(2, ms(WRITE)).run());
         runs.put("both followers", threeWrites().crash(0, ms(WRITE)).crash(2, ms(WRITE)).run());
         Scenarios all = Scenarios.of("who crashes");

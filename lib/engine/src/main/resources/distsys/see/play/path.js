@@ -2,7 +2,7 @@
 // states that it could have led to. The signs are those of graph/Valences.java.
 
 /** In pixels. */
-const PATH_PITCH = 58, SIGN = 11;
+const PATH_PITCH = 54, SIGN = 11;
 
 const rowY = row => 22 + row * PATH_PITCH;
 
@@ -13,11 +13,11 @@ function signOf(values, open, x, y) {
   const label = words => shape("text", "value-sign", {y: 4}, words);
   if (!open?.length) return sign("gray", shape("circle", "secret", {r: 9}), label(open ? "" : "?"));
   if (open.length > 1) {
-    return sign("id2", shape("path", "tip", {d: `M0 ${-SIGN}L${SIGN} 0L0 ${SIGN}L${-SIGN} 0Z`}));
+    return sign("gray", shape("path", "diamond", {d: `M0 ${-SIGN}L${SIGN} 0L0 ${SIGN}L${-SIGN} 0Z`}));
   }
   const square = {x: -9, y: -9, width: 18, height: 18};
-  return open[0] === values[0] ? sign("orange", shape("circle", "settled", {r: 9}), label(open[0]))
-    : sign("green", shape("rect", "settled", square), label(open[0]));
+  return open[0] === values[0] ? sign("id1", shape("circle", "settled", {r: 9}), label(open[0]))
+    : sign("id2", shape("rect", "settled", square), label(open[0]));
 }
 
 /** A line from the last row, along the right edge, back to an earlier one. `xs` are by row. */
