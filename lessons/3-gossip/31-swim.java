@@ -9,6 +9,7 @@
 import static distsys.Lab.*;
 import static distsys.figures.SwimFigures.*;
 import distsys.algo.swim.*;
+import distsys.figures.SuspicionBars;
 import distsys.run.Fault;
 import distsys.run.explore.State;
 import distsys.see.StateTimeline;
@@ -212,23 +213,23 @@ whoKnows(cluster(1_000, Swim::new).crash(0, seconds(1)), seconds(12))
 //
 // Unfortunately, gossip spreads a mistake just as well as the truth. Our 0.77% of false positives sounds small, but ten nodes make 600
 // probes a minute, so four or five of them fail. Worse, a node may be overloaded, and then no helper gets its ack in time either. Let's
-// delay every message to and from n3. Each bar shows how many nodes have given up on that node. In the grid, each row is one node's list,
-// and an empty cell means *alive*.
+// delay every message to and from n3, and see who gives up on whom.
 
 // %%
-Run<Swim> slowed(Options options, int delay) {
-    var slow = new Fault.Slow(seconds(2), seconds(12), 3, ms(delay));
-    return cluster(4, () -> new Swim(options)).seed(1).fault(slow).run(seconds(20));
+Run<Swim> slowed(int delay) {                   // one failed probe means death
+    return cluster(4, () -> noSecondChance()).seed(1)
+            .fault(new Fault.Slow(seconds(2), null, 3, ms(delay))).run(seconds(8));
 }
-var delays = List.of(100, 400, 600, 1_000, 3_000, 5_000);
-var noSecondChance = Options.PAPER.withSuspicion(0).withFinalDeath(true);
-knob("n3's delay (ms)", delays, delay -> whoSuspectsWhom(slowed(noSecondChance, delay),
-        "One failed probe means death, and the dead stay dead.")).at(1_000)
+var delays = List.of(100, 400, 600, 1_000);
+knob("n3's delay (ms)", delays, delay -> whoGivesUpOnWhom(slowed(delay))).at(1_000)
 
 // %% [markdown]
-// One slow node wrecks the cluster. The others declare n3 dead, so a storage system would start copying all its data. But n3 also gets its
-// acks late, so it declares healthy nodes dead, and gossip spreads that too. The victims protest (the diamonds) in vain. Find the
-// smallest delay that does this, and compare its round trip with the period.
+// Start with the grid, in which each row is one node's list, and an empty cell means *alive*. The *column* n3 shows that all the others
+// have declared n3 dead, so a storage system would start copying its data. The *row* n3 is worse: n3 gets its acks late, so it has declared
+// all the others dead.
+//
+// The bars above show when this happened: a node's bar fills up as more nodes consider it dead. At the circle on n0's bar, n3 accuses n0,
+// and soon gossip has convinced the rest. With a delay of 400 ms, a round trip still fits into the period, and none of this happens.
 //
 // So a failed probe should only make the target a **suspect**. Unlike in lesson 14, that is not yet a verdict: a suspect is still a member,
 // and is still probed. The suspicion spreads like any update, so a suspect that is alive will usually learn about it, and can **refute** it
@@ -312,15 +313,18 @@ distsys.levels.Levels.named("last-word")
 // | suspect, 1 | suspect, 1 | a new suspicion, which n3 must refute with incarnation 2 |
 //
 // In effect, all updates are ranked: alive 0 < suspect 0 < alive 1 < suspect 1, and so on. A node keeps the highest that it has seen, so
-// the order of arrival no longer matters. Let's slow n3 down again, now with this rule.
+// the order of arrival no longer matters.
+//
+// Let's test this on a node that freezes completely, say for a long garbage collection. The suspicion timeout is 6 s.
 
 // %%
-knob("n3's delay (ms)", delays, delay -> whoSuspectsWhom(slowed(Options.PAPER, delay),
-        "A suspect has 6 s to refute the suspicion.")).at(1_000)
+var four = cluster(4, () -> new Swim(Options.PAPER.withFinalDeath(true))).seed(1);
+SuspicionBars.dragThePause(four)
 
 // %% [markdown]
-// Probes still fail, but now they only raise suspicions. At each diamond, a suspect answers with a higher number, and the suspicion
-// fades as that answer spreads. Raise the delay until a refutation comes too late. Which node is declared dead first, and by whom?
+// Read n0's bar from left to right: *alive, 0*, then *suspect, 0*, then *alive, 1*. The number changes only when n3 wakes up and raises it.
+// Now drag the end of the pause past the deadline. n3 gives the same answer, but it has already been declared dead, and in this run a death
+// is final.
 //
 // So how long should a node wait? A longer timeout saves more slow nodes, but it also keeps crashed ones on the list for longer. It
 // should grow with log n, because gossip has to carry the suspicion to the suspect, and the refutation back.
@@ -344,7 +348,16 @@ grade("31-belief", MyBelief.class)
 //
 // But there is a catch. Suppose that n3 has refuted one suspicion before it crashes, so that it is declared *dead, 1*. It then restarts
 // with no memory, in incarnation 0. If it just added one, it would announce *alive, 1*, which loses to *dead, 1*. It has to go above the
-// number that it *hears*, straight to 2.
+// number that it *hears*.
+
+// %% jupyter={"source_hidden": true}
+// Drawing: n3 refutes a suspicion after a pause, crashes at 10 s, and restarts at 22 s
+beliefsAboutN3(pauseCrashAndRestart()).between(seconds(8), seconds(28))
+        .title("Can a node that has lost its memory come back?")
+
+// %% [markdown]
+// n3 crashes at 10 s. No refutation comes, so *suspect, 1* turns into *dead, 1*. Soon after its restart at 22 s, n3 hears this and jumps
+// from incarnation 0 straight to 2, so the others take it back.
 //
 // ### Stage 3: rejoin
 //
@@ -515,25 +528,6 @@ falsePositiveChart(lossRate, List.of(0, 1, 2, 3), k -> falsePositives(lossRate, 
 }
 
 // %% [markdown]
-// ### A pause, a crash and a restart
-//
-// Here is section 6's story with its incarnation numbers. First n3 freezes from 2 s to 5 s, say for a long garbage collection, and refutes
-// the suspicion with *alive, 1*. The picture begins after that.
-
-// %%
-Cluster<Swim> frozen(int size, Supplier<Swim> node) {
-    return cluster(size, node).seed(1)
-            .fault(new Fault.Pause(seconds(2), seconds(5), 3));    // freezes n3
-}
-// After its pause, n3 crashes at 10 s, and restarts at 22 s
-var back = frozen(4, Swim::new).crash(3, seconds(10), seconds(22)).run(seconds(28));
-beliefsAboutN3(back).between(seconds(8), seconds(28))
-        .title("Can a node that has lost its memory come back?")
-
-// %% [markdown]
-// The others suspect n3, and no refutation comes, so after the timeout, here 6 s, the suspicion turns into *dead, 1*. Soon after its
-// restart, n3 hears this and jumps from incarnation 0 straight to 2, so the others take it back.
-//
 // ### The paper's protocol in Java
 //
 // Let's add suspicion and piggybacking to `Prober`, this time with the paper's rule that a death is final. A refutation travels like
@@ -629,7 +623,7 @@ pause.beliefs("list").title("At the end, n0 considers dead: " + pause.node(0).de
 
 // %% [markdown]
 // Each row at the top shows what the other nodes believe about that node over time. The grid shows every node's list at the time on the
-// slider; an empty cell means *alive*. As in section 5, n3 refutes its suspicion (the diamond). n2 cannot, and is declared dead.
+// slider; an empty cell means *alive*. At the diamond, n3 refutes its suspicion. n2 cannot, and is declared dead.
 //
 // **Now you.** Delete `RULE 1` or `RULE 2`, guess what will happen, and run `Member` and the last cell again.
 //
@@ -664,6 +658,10 @@ System.out.println("Healthy nodes declared dead without suspicion: "
 // `at` opens the picture at 12 s.
 
 // %%
+Cluster<Swim> frozen(int size, Supplier<Swim> node) {
+    return cluster(size, node).seed(1)
+            .fault(new Fault.Pause(seconds(2), seconds(5), 3));    // freezes n3
+}
 class LastHeard extends Swim {
     @Override protected boolean overrides(Belief heard, Belief known) {
         return heard.status() != known.status();
@@ -754,6 +752,7 @@ assert freeze().run(seconds(22)).node(0).dead.contains(NodeId.of(3)) : "n3 survi
 // %% tags=["check"]
 {
     NodeId n2 = NodeId.of(2), n3 = NodeId.of(3);
+    var back = pauseCrashAndRestart();
     assert brokenLink(Pinger::new).node(0).dead.contains(n2) : "n2 survives without helpers";
     for (int i = 0; i < 2; i++) {
         assert refuted.node(i).belief(n3).equals(new Belief(Status.ALIVE, 1, n3)) && refuted.node(i).status(n2) == Status.DEAD : i;
@@ -763,16 +762,23 @@ assert freeze().run(seconds(22)).node(0).dead.contains(NodeId.of(3)) : "n3 survi
         assert frozen(4, Swim::new).run(ms(4_999)).node(i).status(n3) == Status.SUSPECT : "only suspected";
         assert frozen(4, Swim::new).run(seconds(8)).node(i).belief(n3).equals(new Belief(Status.ALIVE, 1, n3)) : "refuted";
     }
-    for (int delay : delays) {                     // every position of both knobs
-        var harsh = slowed(noSecondChance, delay);
+    for (int delay : delays) {                     // every position of the knob
+        var harsh = slowed(delay);
         assert IntStream.range(0, 3).allMatch(i -> harsh.node(i).status(n3) == Status.DEAD) == delay > 500 : delay;
         assert harsh.node(3).alive().size() < 3 == delay > 500 : "n3 gives up on healthy nodes at " + delay;
         assert harsh.node(2).status(NodeId.of(0)) == Status.DEAD == delay > 500 : "and is believed at " + delay;
-        var patient = slowed(Options.PAPER, delay);
-        assert whoSuspectsWhom(harsh, "").text().contains(delay < 500 ? "no node is accused" : "are declared dead") : delay;
-        assert whoSuspectsWhom(patient, "").text()
-                .contains(delay < 500 ? "no node is accused" : delay <= 1_000 ? "refuted in time" : "are declared dead") : delay;
-        assert patient.node(3).incarnation() > 0 == delay > 500 && patient.nodes().stream().allMatch(s -> s.alive().size() == 4) : delay;
+        assert whoGivesUpOnWhom(harsh).text().contains(delay < 500 ? "no node is accused" : "are declared dead") : delay;
+        assert harsh.nodes().stream().allMatch(node -> node.incarnation() == 0) : "nothing is refuted yet";
+    }
+    var slowest = slowed(1_000);
+    assert IntStream.range(0, 3).allMatch(i -> slowest.node(3).status(NodeId.of(i)) == Status.DEAD) : "the row n3";
+    assert IntStream.of(1, 2).allMatch(i -> slowest.node(i).belief(NodeId.of(0)).equals(new Belief(Status.DEAD, 0, n3))) : "n3 accuses n0";
+    var states = SuspicionBars.dragThePause(four).states();
+    assert states.description(states.start()).matches(".*n0: ALIVE 0.*n0: SUSPECT 0.*n0: ALIVE 1.*waits 6 s.*") : "n0's bar";
+    var ends = states.controls(states.start()).getFirst().targets();
+    for (int i = 0; i < ends.size(); i++) {        // the pause ends at 5 s, 6 s, and so on
+        String caption = states.caption(ends.get(i)).text();
+        assert caption.contains(5 + i <= 9 ? "Refuted in time" : "Too late") && caption.contains("answers ALIVE 1") : caption;
     }
     assert beliefsAboutN3(back).text().contains("answers: alive, 2") : "the callout";
     assert back.spans("incarnation").stream().filter(span -> span.node().equals(n3)).map(span -> span.get("incarnation")).toList()

@@ -152,20 +152,33 @@ public final class SwimFigures {
                 .title("News of a crash spreads inside pings and acks");
     }
 
-    /** Who suspects whom while n3 is slow. The grid opens at 12 s, when the slowness ends. */
-    public static Beliefs whoSuspectsWhom(Run<Swim> run, String rule) {
-        String title = everBelieves(run, Status.DEAD)
-                ? "One node is slow, and running nodes are declared dead"
-                : everBelieves(run, Status.SUSPECT)
-                        ? "One node is slow, but every suspicion is refuted in time"
-                        : "Every ack still comes in time, so no node is accused";
-        return run.beliefs().at(seconds(12)).title(title)
-                .subtitle("n3 is slow from 2 s to 12 s, and the top slider sets how slow. " + rule);
+    /** A member for which one failed probe means death, and which cannot yet refute anything. */
+    public static Swim noSecondChance() {
+        return new Swim(Options.PAPER.withSuspicion(0).withFinalDeath(true)) {
+            @Override protected int incarnationAfter(Belief heard, int incarnation) {
+                return incarnation;
+            }
+        };
+    }
+
+    /** Who gives up on whom while n3 is slow. The grid opens at the end of the run. */
+    public static Beliefs whoGivesUpOnWhom(Run<Swim> run) {
+        return run.beliefs().title(everBelieves(run, Status.DEAD)
+                        ? "Only n3 is slow, but healthy nodes are declared dead too"
+                        : "Every ack still comes in time, so no node is accused")
+                .subtitle("No node crashes, but n3 is slow from 2 s on. One failed probe means "
+                        + "death, and gossip spreads the verdict.");
     }
 
     private static boolean everBelieves(Run<Swim> run, Status status) {
         return run.spans("beliefs").stream()
                 .anyMatch(span -> String.valueOf(span.get("beliefs")).contains(status.name()));
+    }
+
+    /** n3 refutes a suspicion after a pause, crashes at 10 s, and restarts at 22 s. */
+    public static Run<Swim> pauseCrashAndRestart() {
+        return cluster(4, Swim::new).seed(1).fault(new Fault.Pause(seconds(2), seconds(5), 3))
+                .crash(3, seconds(10), seconds(22)).run(seconds(28));
     }
 
     /** What each node believes about n3, with a callout at its latest refutation. */
