@@ -397,25 +397,23 @@ drawFailover(fenced, lost(fenced.nodes()))
 // the write, say for garbage collection, and wake up after the failover. The check belongs where the write *arrives*. A growing number that
 // the receiver checks, like our epoch, is called a **fencing token**. It can protect any shared resource, such as a disk, from a former
 // owner.
+//
+// In this optional puzzle, the controller chooses well, but there is no fence.
+
+// %% tags=["recorded"]
+// Level: The longer log
+distsys.levels.Levels.named("the-longer-log")
 
 // %% [markdown]
 // ### How many must be fenced?
 //
-// Let's give n1 four backups, and have it wait until several of them have stored a write.
+// Let's give n1 four backups, and have it wait for several of them. A `Replica` acknowledges a write at the first `Have`, so our
+// subclass `Patient` ignores each `Have` until `needed` backups have sent the same one.
 
 // %%
-var howMany = "n1 acknowledges a write once two of its four backups have it. "
-        + "How many backups must a failover fence?";
-predict(howMany, "", "1", "2", "3", "4")
-
-// %% [markdown]
-// Now run the failover yourself. Ann writes A before it, and sends B to n1 afterwards. First get A to survive, and then see whether that is
-// enough. What changes if n1 waits for one backup, or for all four?
-
-// %%
-class Patient extends Replica {            // waits for several backups
-    final int needed;
-    Map<Have, Integer> copies = new HashMap<>();
+class Patient extends Replica {
+    final int needed;                      // backups to wait for
+    Map<Have, Integer> copies = new HashMap<>();   // how many have sent each reply
     Patient(int needed) { this.needed = needed; }
     @Override protected void receive(NodeId from, Object msg) {
         if (msg instanceof Have h && copies.merge(h, 1, Integer::sum) < needed) return;
@@ -423,13 +421,21 @@ class Patient extends Replica {            // waits for several backups
     }
 }
 
+// %%
+var howMany = "n1 acknowledges a write once two of its four backups have it. "
+        + "How many backups must a failover fence?";
+predict(howMany, "", "1", "2", "3", "4")
+
+// %% [markdown]
+// Ann writes A before the failover, and sends B to n1 afterwards. First get A to survive, and then see whether that is enough. What if n1
+// waits for one backup, or for all four?
+
 // %% jupyter={"source_hidden": true}
 // Drawing: a failover among five servers, for any choice of backups to fence
 new FenceGroups(Patient::new, Supervisor::new, Ann::new, nodes -> lost(nodes)).picture()
 
 // %% [markdown]
-// The fenced group must overlap *every* group that could acknowledge a write, like lesson 14's quorums. So if a write must be on *w* of *n*
-// servers, counting the primary, **fence at least *n* − *w* + 1**. Then the rest are too few to acknowledge a write.
+// The fenced backups must overlap *every* group of backups that could acknowledge a write, like lesson 14's quorums.
 
 // %% jupyter={"source_hidden": true}
 // The answer: the smallest fence that loses no write
@@ -437,6 +443,13 @@ reveal(howMany, "" + new FenceGroups(Patient::new, Supervisor::new, Ann::new, no
         .fewestToFence(2))
 
 // %% [markdown]
+// n1 needs two backups, so at most one of the four may stay unfenced, and 4 − 1 = 3. Two unfenced backups might be the only ones with A,
+// and could go on to store B.
+//
+// <!-- end of reveal -->
+//
+// In general, if the primary waits for *w* of its *n* backups, at most *w* − 1 may stay unfenced, so **fence at least *n* − *w* + 1**.
+//
 // ### Why is no acknowledged write lost?
 //
 // Take any write that n1 acknowledges. Because of the overlap, a fenced backup has stored it. It must have done so *before* it was fenced,
@@ -502,10 +515,24 @@ grade("59-failover", MyController.class)
 //
 // ## 7 · What does the fence not do?
 //
-// The fence protects only acknowledged writes. If Ann gets no answer, she cannot tell what became of her write, and must retry. If she
-// reads from n1 after the failover, no backup can object, so she gets stale data. And if the controller is down, there is no failover at
-// all, which is why [lesson 44](../4-consensus/44-raft-election.ipynb) does without one. There is
-// [more on these limits](#What-the-fence-leaves-open) below.
+// The fence leaves four problems open.
+//
+// **Ann may not know what became of a write.** B survives if it reaches n3 just before the fence, and vanishes if it comes just after. If
+// Ann gets no answer, she cannot tell which happened, so she retries. The servers therefore need the duplicate filter of
+// [lesson 13](../1-the-problem/13-rpc-and-threads.ipynb), with the request ids in the log, so that the new primary knows them too.
+//
+// **Reads can be stale.** Suppose that Ann reads from n1 after the failover. No backup is involved, so none can object, and she gets old
+// data. To prevent that, a primary can check before each answer that its epoch is still current, by asking as many backups as a write
+// needs. It should also show only writes that a backup has, since the others may still vanish.
+//
+// **The timeout is still a guess.** A long one prolongs every real outage, and a short one replaces healthy primaries whenever they are
+// slow.
+//
+// **The service can still stop.** If a backup is unreachable as well as the primary, the controller has to wait. And if the controller
+// itself is down, there is no failover at all, which is why [lesson 44](../4-consensus/44-raft-election.ipynb) does without one.
+//
+// Our model also leaves out restarts. A server that forgot its epoch would obey the old primary again, so a real one must sync its epoch
+// and its log to disk before it replies.
 //
 // ## What to remember
 //
@@ -517,14 +544,14 @@ grade("59-failover", MyController.class)
 //
 // 1. A paused primary wakes up a minute after its backups were fenced and one was promoted. What happens to its next write, which needs a
 //    backup to store it?
-// 2. There are five servers, and a write is acknowledged once two of them have it. How many must a failover fence?
+// 2. A primary has six backups, and acknowledges a write once two of them have it. How many backups must a failover fence?
 // 3. Does fencing the backups prevent lost writes if replication is asynchronous?
 // 4. In a failover, why can't the controller compare the backups' logs first, and fence them afterwards?
 //
 // <details><summary>Answers</summary>
 //
 // 1. The others refuse its old epoch, so the write is never acknowledged. The refusal makes it step down.
-// 2. Four: 5 − 2 + 1. Two unfenced servers could still acknowledge a write.
+// 2. Five: 6 − 2 + 1. With two unfenced backups, the old primary could still acknowledge a write.
 // 3. No. The old primary needs no backup's help to acknowledge a write.
 // 4. In between, the old primary could get a write acknowledged through the backup that was not chosen.
 // </details>
@@ -560,37 +587,6 @@ acknowledgedAndGone()
 // Why doesn't the new primary just add the missing writes afterwards?
 // The two primaries may have made conflicting decisions. If B created order number 17, n2 may already have given that number to another
 // customer. So our servers simply discard such writes. In practice, someone has to recover them and settle the conflicts by hand.
-//
-// ### Choosing well is not enough
-//
-// In this puzzle, the controller chooses the right backup, but there is no fence.
-
-// %% tags=["recorded"]
-// Level: The longer log
-distsys.levels.Levels.named("the-longer-log")
-
-// %% [markdown]
-// ### What the fence leaves open
-//
-// The fence protects acknowledged writes, but it leaves four problems open.
-//
-// **Ann may not know what became of a write.** In section 5, B reached n3 just after the fence, and vanished. Send it at 285 ms instead, so
-// that it arrives just before the fence, and it survives. If Ann gets no answer, she cannot tell which happened, so she retries. The
-// servers therefore need the duplicate filter of [lesson 13](../1-the-problem/13-rpc-and-threads.ipynb), with the request ids in the log,
-// so that the new primary knows them too.
-//
-// **Reads can be stale.** Suppose that Ann reads from n1 after the failover. No backup is involved, so none can object, and she gets old
-// data. To prevent that, a primary can check before each answer that its epoch is still current, by asking as many backups as a write
-// needs. It should also show only writes that a backup has, since the others may still vanish.
-//
-// **The timeout is still a guess.** A long one prolongs every real outage, and a short one replaces healthy primaries whenever they are
-// slow. With asynchronous replication, each needless failover can also lose writes, so some teams leave the decision to a person.
-//
-// **The service can still stop.** If a backup is unreachable as well as the primary, the controller has to wait. And if the controller
-// itself is down, there is no failover at all, which is why [lesson 44](../4-consensus/44-raft-election.ipynb) does without one.
-//
-// Our model also leaves out restarts. A server that forgot its epoch would obey the old primary again, so a real one must sync its epoch
-// and its log to disk before it replies.
 //
 // ### Would a test notice?
 //
@@ -905,7 +901,7 @@ real.stop();
 // ### Further
 //
 // - In `runsWithLoss`, pause n1 instead of cutting its link: `new Fault.Pause(ms(0), ms(400), 1)`. Why does `Hasty` lose nothing?
-// - Suppose there are five servers, and a write is acknowledged when two servers besides the primary have it. How many must be fenced?
+// - Suppose there are four backups, and a write is acknowledged when three of them have it. How many must be fenced?
 // - `promote` is sent only once. What happens if that message is lost, and how would you fix it?
 // - Use `MyController` instead of `Watchman` in `needless`. You will have to count its failovers; its timeout is always 300 ms.
 //
@@ -1044,11 +1040,11 @@ stores
     assert states.caption(twoFenced).text().contains("A survives, but B is lost") : states.caption(twoFenced);
     for (int state = 0; state < 3 * 256; state++) {
         var controls = states.controls(state);
-        int w = 1 + List.of(1, 2, 4).get(controls.getFirst().value());
-        int holders = 1 + controls.subList(1, 5).stream().mapToInt(c -> c.value()).sum();
+        int w = List.of(1, 2, 4).get(controls.getFirst().value());
+        int holders = controls.subList(1, 5).stream().mapToInt(c -> c.value()).sum();
         int fences = controls.subList(5, 9).stream().mapToInt(c -> c.value()).sum();
         boolean isSafe = states.caption(state).text().contains("No acknowledged write is lost");
-        assert isSafe == (holders >= w && fences >= 5 - w + 1) : state + " " + states.caption(state);
+        assert isSafe == (holders >= w && fences >= 4 - w + 1) : state + " " + states.caption(state);
     }
     assert five.fewestToFence(1) == 4 && five.fewestToFence(2) == 3 && five.fewestToFence(4) == 1 : "n - w + 1";
 }
