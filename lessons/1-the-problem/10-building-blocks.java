@@ -553,7 +553,7 @@ chart("Uploads accepted, and uploads really stored").x("time (s)").y("uploads so
 // out first. A crash loses them all, unless the queue has disks of its own.
 
 // %% [markdown]
-// ### 7 · More about the blocks
+// ### More about the blocks
 //
 // #### Load balancers
 //
@@ -595,7 +595,7 @@ chart("Uploads accepted, and uploads really stored").x("time (s)").y("uploads so
 // but takes space and makes writes slower, because every write must update it.
 
 // %% [markdown]
-// ### 8 · Thirty small services
+// ### Thirty small services
 //
 // A site that is one program is a **monolith**. Many companies split theirs into dozens of **microservices**, so that each team can own,
 // deploy and scale its part independently. But that turns function calls into network calls, and the program into a distributed system:
@@ -611,7 +611,7 @@ chart("Uploads accepted, and uploads really stored").x("time (s)").y("uploads so
 // So microservices are mainly a way for many teams to work without blocking each other. A small team is often better off with a monolith.
 
 // %% [markdown]
-// ### 9 · Where to do the work
+// ### Where to do the work
 //
 // In 2013 Twitter had 150 million active users, who generated 300,000 timeline reads and 6,000 writes a second. A *timeline* shows the
 // latest tweets of everyone you follow. Collecting them for each read (**fan-out on read**) takes a lookup per author. Since reads were

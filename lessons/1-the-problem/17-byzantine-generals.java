@@ -623,7 +623,7 @@ tree(5, traitors, twoFaced)                            // whose tree?
 // %% [markdown]
 // ### Why 3m + 1?
 //
-// Our sample of runs proves nothing, so we need two arguments: that 3m + 1 generals are enough, and that fewer are not.
+// Section 4's sample of runs proves nothing, so we need two arguments: that 3m + 1 generals are enough, and that fewer are not.
 //
 // #### Why 3m + 1 are enough
 //

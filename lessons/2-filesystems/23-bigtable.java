@@ -474,6 +474,9 @@ drawTakeover(takeover()).title("s2 stops serving before s3 takes over")
     assert play(Logged::new, "set lamp 30", "set lamp 45", "crash", "read lamp").correct();
     assert !play(Removing::new, "set lamp 30", "flush", "delete lamp", "read lamp").correct();
     assert play(Flushing::new, "set lamp 30", "flush", "delete lamp", "read lamp").correct();
+    var removed = play(Removing::new, "set lamp 30", "delete lamp").picture().scene().caption(1).text();
+    var kept = play(Flushing::new, "set lamp 30", "delete lamp").picture().scene().caption(1).text();
+    assert removed.contains("keeps no record") && kept.contains("like any other");
     var deleted = (Flushing) shop(Flushing::new, "set lamp 30", "flush", "delete lamp", "flush").run().node(0);
     assert List.copyOf(deleted.contents().values()).equals(List.of("", "lamp 30", "lamp deleted")) : deleted.contents();
     assert play(Flushing::new, "set lamp 30", "flush 3", "crash", "read lamp").correct();
@@ -518,9 +521,8 @@ assert IntStream.of(2, 4, 6, 10, 14).allMatch(n -> cutMerge(OldestFirst::new, n)
 // - **Timestamps** let a cell hold several versions, newest first. The server or the client chooses them. A family can be set to keep only
 //   the last *n* versions, or only recent ones.
 //
-// Because rows are sorted, the choice of keys decides what is stored together. With keys such as `lamp/desk` and `lamp/floor`, one short
-// *scan* of neighbouring rows lists all of Ann's lamps. But if she keyed her orders by their time, every new order would go to the last
-// tablet, and one server would do all the work.
+// Ann must choose her keys with care, too. With keys such as `lamp/desk` and `lamp/floor`, one short scan lists all of her lamps. But if
+// she keyed her orders by their time, every new order would go to the last tablet, and one server would do all the work.
 //
 // ### Finding a row
 //

@@ -350,7 +350,8 @@ predict(question, "", "neither", "only the first", "both")
 dragBob(List.of(OPERATORS), snapshots)
 
 // %% [markdown]
-// Drag Bob to either side. How far must he go before one of the operators notices the other?
+// Drag Bob to either side, until one of the operators notices the other. Then return to our question: if both read before either commits,
+// how many of them commit?
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from that history

@@ -144,7 +144,8 @@ requestArrivesTwice()
 // and the stock records the ID *in the same transaction* as the change. If a crash kept only the change, the retry would repeat it. If it
 // kept only the ID, the retry would be ignored, and no tables would be set aside.
 //
-// Here is the stock from the opening picture, which recognizes duplicates in this way.
+// Here is the stock from the opening picture. It records IDs, so it never counts a `Reserve` twice. But it can forget its answer: `confirm`
+// removes the reservation, and a `Reserve` that is repeated after that gets a no instead of a yes. Your stock must do better.
 
 // %%
 class Simple extends Stock {
@@ -767,6 +768,13 @@ commitChart(percentDown, 4, 10, 25, 50, 100)     // machines per transaction
     assert addsUp(one) && addsUp(one.losing(reserve)) && !addsUp(one.delaying(reserve, ms(50))) : "lost or late";
     assert one.losing(reserve).sent("Cancel") > 0 && one.delaying(reserve, ms(50)).sent("Cancel") > 0 : "the buyer cancels";
     assert addsUp(one.duplicating(reserve, ms(1))) : "a duplicate";
+    var repeated = cluster(1, Simple::new).latency(constant(ms(5))).client("Ann", ann -> {
+        for (Object request : List.of(new Stock.Reserve("Ann-1", 3), new Stock.Confirm("Ann-1"), new Stock.Reserve("Ann-1", 3))) {
+            ann.tell(ann.node(0), request);
+            ann.pause(ms(20));
+        }
+    }).run();
+    assert free(repeated.node(0)) == 17 && repeated.sent("Reserved") == 1 && repeated.sent("Refused") == 1 : "counted once, but yes, then no";
 }
 
 // %% tags=["check"] without="RULE 1"

@@ -64,20 +64,20 @@ String pressing(String... buttons) {
     }
     return states.caption(at).text();
 }
-assert pressing().contains("agree on 1 sale, but 2 passengers") && pressing("Use bookings").startsWith("✓");
+assert pressing().contains("agree on 1 sale, but 2 passengers") && pressing("Switch design").startsWith("✓");
 assert pressing("Sell in Paris").contains("3 tickets for 2 seats, and neither desk knows");
-assert pressing("Sell in Paris", "Use bookings").matches("✓.*tells Cat that it is sold out.*");
+assert pressing("Sell in Paris", "Switch design").matches("✓.*tells Cat that it is sold out.*");
 assert pressing("Empty the plane", "Sell in Paris", "Ann retries in Tokyo").contains("counted twice");
-assert pressing("Empty the plane", "Use bookings", "Sell in Paris", "Ann retries in Tokyo").startsWith("✓");
-assert pressing("Empty the plane", "Use bookings", "Cut the link", "Sell in Paris", "Ann retries in Tokyo", "Heal and merge").startsWith("✓");
-assert pressing("Empty the plane", "Use bookings", "Cut the link", "Sell in Paris", "Sell in Tokyo", "Sell in Paris", "Heal and merge")
+assert pressing("Empty the plane", "Switch design", "Sell in Paris", "Ann retries in Tokyo").startsWith("✓");
+assert pressing("Empty the plane", "Switch design", "Cut the link", "Sell in Paris", "Ann retries in Tokyo", "Heal and merge").startsWith("✓");
+assert pressing("Empty the plane", "Switch design", "Cut the link", "Sell in Paris", "Sell in Tokyo", "Sell in Paris", "Heal and merge")
         .contains("3 tickets for 2 seats, and both desks know");
 selling
 
 // %% [markdown]
 // Both desks had counted to 1, so the merge lost a sale. *Try it:*
 //
-// 1. Sell one more seat. The plane is now overbooked, and neither desk will ever find out. Press **Use bookings** to see the same
+// 1. Sell one more seat. The plane is now overbooked, and neither desk will ever find out. Press **Switch design** to see the same
 //    customers at desks that remember who bought.
 // 2. Empty the plane, sell to Ann in Paris, and let her retry in Tokyo, as she would if her ticket were lost. Compare the two designs.
 // 3. Empty it again, and use bookings. Can you still sell three tickets?
@@ -287,6 +287,8 @@ ruleSwitch(2, () -> lastSeat()).check("one passenger flies", run -> flying(run) 
 // %% [markdown]
 // With the rule, both desks sort by ID, and both apologize to Bob. The alphabet is hardly fair, but any order will do if all desks compute
 // it from the bookings alone. They could sort by fare, for example, and break ties by ID.
+//
+// Our question was about the desks *without* the rule. Under first come, first served, how many of the two passengers fly?
 
 // %% jupyter={"source_hidden": true}
 // The answer to the prediction, from the order of the bookings at two desks
@@ -616,12 +618,14 @@ reveal(question, inWords(stale(1, 1, 0, 10)))
     java.util.function.BiFunction<Integer, String, Integer> press = (at, button) -> escrow.controls(at).stream()
             .filter(control -> control.name().equals(button)).findFirst().orElseThrow().targets().getFirst();
     assert escrow.caption(escrow.start()).text().contains("Bob is refused, although a seat is empty");
+    assert escrow.caption(press.apply(escrow.start(), "Heal and merge")).text().contains("Bob is refused") : "the cost stays in view";
+    assert escrow.caption(press.apply(escrow.start(), "Sell in Paris")).text().matches(".*Bob and Cat are refused.*No buyers are left.*");
     assert escrow.caption(press.apply(escrow.start(), "Ann retries in Tokyo")).text().contains("counted twice");
-    assert escrow.caption(press.apply(press.apply(escrow.start(), "Sell in Tokyo"), "Use guesses")).text().contains("3 tickets");
+    assert escrow.caption(press.apply(press.apply(escrow.start(), "Sell in Tokyo"), "Switch design")).text().contains("3 tickets");
     var reached = new ArrayList<>(List.of(escrow.start()));
     for (int i = 0; i < reached.size(); i++) {
         assert !escrow.caption(reached.get(i)).text().contains("3 tickets") : "escrow never overbooks";
-        escrow.controls(reached.get(i)).stream().filter(control -> !control.name().equals("Use guesses"))
+        escrow.controls(reached.get(i)).stream().filter(control -> !control.name().equals("Switch design"))
                 .flatMap(control -> control.targets().stream()).filter(next -> !reached.contains(next)).forEach(reached::add);
     }
     assert flyingIfFirstComeFirstServed(seats -> new TicketDesk(seats, 100)).equals("neither") : "as without rule 2";

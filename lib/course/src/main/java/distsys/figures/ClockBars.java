@@ -39,9 +39,9 @@ public final class ClockBars {
     private record Side(String customer, String lane, String shop, String clock, String sale,
                         Tone tone) {}
 
-    /** What a run says about one side. All times are in ms, and the first three are true times. */
-    private record Sale(Side side, double begins, double arrives, double ends, double earliest,
-                        double stamp) {
+    /** What a run says about one side. All times are in ms, and the first four are true times. */
+    private record Sale(Side side, double begins, double arrives, double replies, double ends,
+                        double earliest, double stamp) {
 
         boolean isHonest() {
             return earliest <= arrives && arrives <= stamp;
@@ -57,6 +57,8 @@ public final class ClockBars {
     private static final Side B =
             new Side("Bob", "Bob pays", "shopB", "B’s clock", "payment", Tone.ID2);
     private static final String WAIT = "commit wait";
+    private static final String HOW = "A shop reads its clock at the black dot. The interval’s "
+            + "right end is the timestamp. Drag the interval to make the clock fast or slow.";
     /** In ms. */
     private static final int EPSILON = 4, LENGTH = 32;
 
@@ -65,13 +67,15 @@ public final class ClockBars {
     /** Each clock stays within its bound, and the shops do not wait at first. */
     public static TimeBars dragTheClocks(Shops shops) {
         return picture(shops, EPSILON, List.of(0, 4, 8), 0)
-                .title("Can you give the later payment the earlier timestamp?");
+                .title("Can you give the later payment the earlier timestamp?")
+                .subtitle(HOW);
     }
 
     /** The shops wait at first, but a clock can be further off than it admits. */
     public static TimeBars dragTheClocksFurther(Shops shops) {
         return picture(shops, EPSILON + 2, List.of(0, 8), 8)
-                .title("Does each timestamp fall within its own transaction?");
+                .title("Does each timestamp fall within its own transaction?")
+                .subtitle(HOW + " It turns purple if it misses the dot, the true time.");
     }
 
     /** The shortest wait that keeps all clocks within their bound in order, on a fast network. */
@@ -96,9 +100,7 @@ public final class ClockBars {
                 .handle(A.clock(), -worstError, worstError, 3)
                 .handle(B.clock(), -worstError, worstError, -3)
                 .choice(WAIT, waits.stream().map(ClockBars::option).toList(), option(start))
-                .axis("true time (ms)", 4)
-                .subtitle("A shop reads its clock at the black dot. The interval’s right end is "
-                        + "the timestamp. Drag it to make the clock fast or slow.");
+                .axis("true time (ms)", 4);
     }
 
     private static Run<?> run(Shops shops, int errorA, int errorB, int wait, Duration latency) {
@@ -115,6 +117,7 @@ public final class ClockBars {
         double arrives = when(run, side.shop(), Kind.DELIVER, "Commit");
         double stamp = stampMicros / 1e3;
         return new Sale(side, when(run, side.customer(), Kind.SEND, "Commit"), arrives,
+                when(run, side.shop(), Kind.SEND, "Committed"),
                 when(run, side.customer(), Kind.DELIVER, "Committed"),
                 2 * (arrives + error) - stamp, stamp);
     }
@@ -139,8 +142,12 @@ public final class ClockBars {
         into.bars().add(new Bar(side.clock(), sale.earliest(), sale.stamp(),
                 "[" + text(sale.earliest()) + ", " + text(sale.stamp()) + "]",
                 sale.isHonest() ? side.tone() : Tone.FAULT, side.clock()));
-        into.bars().add(new Bar(side.lane(), sale.begins(), sale.ends(), wait == 0 ? "" : "waits",
-                side.tone()));
+        into.bars().add(new Bar(side.lane(), sale.begins(), sale.ends(), "", side.tone()));
+        if (wait > 0) {
+            // On a phone, a short wait has room only for its length.
+            String words = wait > EPSILON ? "wait " + wait + "\u00a0ms" : option(wait);
+            into.bars().add(new Bar(side.lane(), sale.arrives(), sale.replies(), words, Tone.WAIT));
+        }
         into.links().add(new Link(side.clock(), sale.arrives(), side.lane(), sale.arrives(), "",
                 Tone.INK));
         // Both timestamps reach Bob's lane, where they can be compared.

@@ -25,7 +25,7 @@ public final class SeatSales {
     private static final List<String> PASSENGERS = List.of("Ann", "Bob", "Cat");
     private static final String IN_PARIS = "Sell in Paris", IN_TOKYO = "Sell in Tokyo",
             RETRY = "Ann retries in Tokyo", CUT = "Cut the link", HEAL = "Heal and merge",
-            RESTART = "Empty the plane";
+            SWITCH = "Switch design", RESTART = "Empty the plane";
 
     private final List<Design> designs;
 
@@ -50,17 +50,13 @@ public final class SeatSales {
      * @param rule how its desks merge, as a sentence
      */
     private record Design(String name, IntFunction<Desk> desk, int limit, String rule) {
-        String button() {
-            return "Use " + name;
-        }
-
         boolean dividesSeats() {
             return limit < SEATS;
         }
     }
 
-    /** @param refused the passenger whom the last action turned away, or empty */
-    private record Outcome(List<List<String>> known, List<String> tickets, String refused,
+    /** @param refused the passengers who have asked for a ticket, and have none */
+    private record Outcome(List<List<String>> known, List<String> tickets, List<String> refused,
                            String event) {}
 
     /** Two histories are one state if they look the same and allow the same actions. */
@@ -111,8 +107,7 @@ public final class SeatSales {
     }
 
     private LogActions<State> picture(String... opening) {
-        List<String> actions = Stream.of(Stream.of(IN_PARIS, IN_TOKYO, RETRY, CUT, HEAL),
-                designs.stream().map(Design::button), Stream.of(RESTART)).flatMap(s -> s).toList();
+        List<String> actions = List.of(IN_PARIS, IN_TOKYO, RETRY, CUT, HEAL, SWITCH, RESTART);
         return LogActions.of(state(0, List.of(opening)), actions, this::act, this::view);
     }
 
@@ -120,7 +115,7 @@ public final class SeatSales {
         if (action.equals(RESTART)) {
             return now.history().isEmpty() ? null : state(now.design(), List.of());
         }
-        if (action.equals(designs.get(1 - now.design()).button())) {
+        if (action.equals(SWITCH)) {
             return new State(1 - now.design(), now.outcomes(), now.history());
         }
         boolean isPossible = switch (action) {
@@ -147,7 +142,6 @@ public final class SeatSales {
         private final List<String> tickets = new ArrayList<>();
         private int customers;
         private boolean isCut;
-        private String refused = "";
 
         Flight(Design design) {
             desks = CITIES.stream().map(_ -> design.desk().apply(design.limit())).toList();
@@ -156,12 +150,13 @@ public final class SeatSales {
         Outcome after(List<String> history) {
             String event = "Ann, Bob and Cat are waiting to buy.";
             for (String action : history) {
-                refused = "";
                 event = apply(action);
                 if (isCut) continue;
                 desks.get(TOKYO).merge(desks.get(PARIS).known());
                 desks.get(PARIS).merge(desks.get(TOKYO).known());
             }
+            List<String> refused = PASSENGERS.stream().limit(customers)
+                    .filter(passenger -> !tickets.contains(passenger)).toList();
             // Sorted, so that desks that agree also look alike.
             return new Outcome(
                     desks.stream().map(desk -> desk.known().stream().sorted().toList()).toList(),
@@ -183,12 +178,10 @@ public final class SeatSales {
         }
 
         private String sell(int desk, String passenger) {
-            boolean isNew = !tickets.contains(passenger);
             if (!desks.get(desk).sell(passenger)) {
-                if (isNew) refused = passenger;
                 return CITIES.get(desk) + " tells " + passenger + " that it is sold out.";
             }
-            if (isNew) tickets.add(passenger);
+            if (!tickets.contains(passenger)) tickets.add(passenger);
             return CITIES.get(desk) + " gives " + passenger + " a ticket.";
         }
     }
@@ -203,9 +196,28 @@ public final class SeatSales {
                     seats(outcome.known().get(desk), first, design.limit())));
         }
         rows.add(row("Plane", "the truth", Row.Part.CLIENT, seats(outcome.tickets(), 0, SEATS)));
+        rows.add(buyers(outcome, state.customers()));
         String link = state.isCut() ? "the link is cut" : "the link is up";
-        return new Copies("", rows, caption(design, outcome, state.isCut()),
+        return new Copies("Design: " + design.name(), rows, caption(design, outcome, state),
                 new Message("Paris", "Tokyo", link, state.isCut()));
+    }
+
+    /** Shows who was turned away, and whom the next sale is for. */
+    private static Row buyers(Outcome outcome, long served) {
+        var blocks = new ArrayList<Block>();
+        var markers = new ArrayList<Marker>();
+        for (int place = 0; place < PASSENGERS.size(); place++) {
+            String name = PASSENGERS.get(place);
+            blocks.add(block(place, name, Tone.IDENTITIES.get(place)));
+            if (outcome.refused().contains(name)) {
+                markers.add(Marker.around(place + 1, "refused", Tone.HARM));
+            } else if (place == served) {
+                markers.add(Marker.around(place + 1, "next", Tone.REST));
+            }
+        }
+        String waiting = (PASSENGERS.size() - served) + " waiting";
+        return new Row("Buyers", waiting, Row.Status.UP, Row.Part.CLIENT, blocks, 0, markers,
+                Row.Note.NONE);
     }
 
     private static Row row(String name, String role, Row.Part part, List<Block> seats) {
@@ -239,20 +251,24 @@ public final class SeatSales {
         return count + (count == 1 ? " sale" : " sales");
     }
 
-    private static Caption caption(Design design, Outcome outcome, boolean isCut) {
+    private static Caption caption(Design design, Outcome outcome, State state) {
         int flying = outcome.tickets().size();
         int paris = outcome.known().get(PARIS).size(), tokyo = outcome.known().get(TOKYO).size();
         int counted = design.dividesSeats() ? paris + tokyo : Math.max(paris, tokyo);
-        boolean isGuessing = isCut && !design.dividesSeats();
+        boolean isGuessing = state.isCut() && !design.dividesSeats();
         String why = outcome.event() + " "
-                + (isGuessing ? "Neither desk hears of the other's sales." : design.rule());
+                + (isGuessing ? "Neither desk hears of the other's sales." : design.rule())
+                + (state.customers() < PASSENGERS.size() ? ""
+                        : " No buyers are left: empty the plane to sell again.");
         if (flying > SEATS) {
             return Caption.bad(flying + " tickets for " + SEATS + " seats, and "
                     + (counted > SEATS ? "both desks know it." : "neither desk knows it."), why);
         }
         if (counted > flying) return Caption.bad("Ann has been counted twice.", why);
         if (!outcome.refused().isEmpty() && flying < SEATS) {
-            return Caption.bad(outcome.refused() + " is refused, although a seat is empty.", why);
+            String who = String.join(" and ", outcome.refused())
+                    + (outcome.refused().size() == 1 ? " is" : " are");
+            return Caption.bad(who + " refused, although a seat is empty.", why);
         }
         if (isGuessing) return Caption.open("Each desk is guessing.", why);
         if (counted < flying) {

@@ -73,6 +73,11 @@ final class TabletRows {
         return !places.get(1).versions.isEmpty();
     }
 
+    private boolean hasTombstoneInMemory(String key) {
+        return places.get(1).versions.stream()
+                .anyMatch(version -> version.key().equals(key) && version.deletes());
+    }
+
     int files() {
         return places.size() - 2;
     }
@@ -112,7 +117,9 @@ final class TabletRows {
         }
         return switch (word[0]) {
             case "set" -> "The new price goes to the log and the memtable.";
-            case "delete" -> "The deletion (×) is written like any other change.";
+            case "delete" -> hasTombstoneInMemory(word[1])
+                    ? "The deletion (×) is written like any other change."
+                    : "The deletion (×) goes to the log, but the memtable keeps no record of it.";
             case "flush" -> "The memtable has become a new file, so the log can go.";
             case "merge" -> "One new file replaces the rest, without hidden or deleted records.";
             case "crash" -> "The crash erases the memtable, but what was synced to GFS survives.";

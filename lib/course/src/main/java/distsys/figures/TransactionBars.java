@@ -166,11 +166,16 @@ public final class TransactionBars {
         drawValues(data, since, LENGTH, tone);
     }
 
+    /** A short bar may hold the lost update, so it drops the keys, or has its values below it. */
     private void drawValues(Map<String, Long> data, double from, double to, Tone tone) {
         String words = data.entrySet().stream().map(Object::toString)
                 .collect(Collectors.joining(" "));
-        boolean fits = to - from >= Interleaving.STEP;
+        if (to - from < Interleaving.STEP) {
+            words = data.values().stream().map(Object::toString).collect(Collectors.joining(", "));
+        }
+        boolean fits = to - from > 1;
         bars.add(new Bar(DATA, from, to, fits ? words : "", tone));
+        if (!fits) dots.add(new Dot(DATA, (from + to) / 2, words, tone));
     }
 
     private void drawArrow(Step arrow, Tone tone) {
