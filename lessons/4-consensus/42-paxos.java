@@ -193,7 +193,7 @@ threeBallots(1, 2, 3, 4)
 
 // %% [markdown]
 // One detail remains. An `Accept` may reach an acceptor that missed the `Prepare`. It may accept, but must not let a late, lower ballot
-// overwrite that vote, or the next proposer might never hear of it. So **accepting a ballot also counts as promising it (rule 5)**.
+// overwrite that vote, or the next proposer might never find it. So **accepting a ballot also counts as promising it (rule 5)**.
 //
 // ## 3 · The whole protocol
 //

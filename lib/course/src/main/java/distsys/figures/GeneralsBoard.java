@@ -132,7 +132,9 @@ public record GeneralsBoard<G extends Node<?>>(Function<G, Map<NodeId, Order>> v
     public int smallestSafeArmy(Supplier<G> general) {
         for (int n = 3; n <= 5; n++) {
             if (army(n, n - 1, general).solution().isEmpty()
-                    && army(n, 0, general).solution().isEmpty()) return n;
+                    && army(n, 0, general).solution().isEmpty()) {
+                return n;
+            }
         }
         return -1;
     }

@@ -290,7 +290,8 @@ public final class PaxosWhiteboard implements Shown {
         private void begin(int newBallot) {
             ballot = newBallot;
             promises = 0;
-            adopted = proposal = null;
+            adopted = null;
+            proposal = null;
             accepted.clear();
         }
 

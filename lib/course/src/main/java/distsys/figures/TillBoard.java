@@ -102,7 +102,7 @@ public final class TillBoard {
                 .reasons("The office closes only when it has booked each sale once.",
                         "The till resends until it hears “closed”.")
                 .moral("All three rules were obeyed, and they did not help. The till believes any "
-                        + "“closed”, whoever wrote it, and assumes that the office reads an amount "
+                        + "“closed”, from any sender, and assumes that the office reads an amount "
                         + "as it was meant. So there are two ways to win: forge, or upgrade.");
     }
 

@@ -126,8 +126,9 @@ public final class BlocksScene implements Scene {
                 if (!note.isEmpty()) out.add(row.name() + ": " + note);
                 continue;
             }
-            out.add(row.name() + (row.status() == Status.CRASHED ? " (crashed)" : "") + (row.part() == Row.Part.READER ? " processed " : ": ")
-                    + held + (row.committed() > 0 ? "; " + row.committed() + " committed" : "") + spoken(row.markers())
+            out.add(row.name() + (row.status() == Status.CRASHED ? " (crashed)" : "")
+                    + (row.part() == Row.Part.READER ? " processed " : ": ") + held
+                    + (row.committed() > 0 ? "; " + row.committed() + " committed" : "") + spoken(row.markers())
                     + (note.isEmpty() ? "" : "; " + note));
         }
         frames.get(frame).remarks().stream().limit(MOST_SPOKEN).forEach(r -> out.add("At " + (r.from() + origin) + ", " + r.words()));

@@ -83,7 +83,8 @@ public final class CopiesReader {
             if (e.time() <= story.from()) frames.set(0, now);
             else if (!now.rows().equals(last.rows()) || !now.remarks().equals(last.remarks()) || reachesClient) {
                 if (cause == framed) frames.removeLast(); // one frame for each run of a handler
-                frames.add(narrated(now, frames.getLast(), framed = cause));
+                framed = cause;
+                frames.add(narrated(now, frames.getLast(), cause));
             }
             if (still != null && e.seq() <= still.seq()) key = frames.size() - 1;
         }
