@@ -55,8 +55,10 @@ KEEP_THEIR_ARRAYS |= {
     "GfsFigures": "both secondsAtRisk", "HashRingFigures": "max",
     "LoadBalancingFigures.Chooser": "choose", "OverloadFigures": "contention",
     "QueueFigures": "besideThePaper loadChart pagesOf percentile threePercentiles",
-    "QueueFigures.Measured": "new", "RealRaftFigures": "waitFor", "ShardingLabFigures": "scaling",
-    "SpannerFigures": "shortestSafeWait waitChart", "SwimFigures": "detectionChart spreadChart",
+    "QueueFigures.Measured": "new", "RealRaftFigures": "readTimes waitFor",
+    "ShardingLabFigures": "scaling", "FenceGroups": "new",
+    "PlacementGroups": "loseAndCommit survivesAnyCity",
+    "SpannerFigures": "waitChart", "SwimFigures": "detectionChart spreadChart",
     "YoungBloodsFigures": "mean percentileOf",
 }
 # javap's lines, once the packages are left out. A constructor has no result.
