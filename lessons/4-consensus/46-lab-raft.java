@@ -659,7 +659,7 @@ grade("46-raft-log", MyRaft.class)
 // has the later term is more up to date; if those terms are equal, the longer one is.
 //
 // In `startElection`, put the index and term of your last entry into `RequestVote`. In `onRequestVote`, compare them with your own. By rule
-// 5, refusing must not reset a running election timer, or your cluster can end up [safe, but stuck](#Safe,-but-stuck).
+// 5, refusing must not reset a running election timer, or your cluster can end up safe, but stuck.
 
 // %%
 grade("46-raft-log", MyRaft.class)

@@ -236,7 +236,7 @@ chart("How long Bob waits for the address").x("who answers").y("time (ms)")
 // ### Your turn (optional): share rounds safely
 //
 // A round for every read is a lot of messages, so a busy leader lets reads share one. But a read must not join a round that is already
-// running, whose confirmations may be [older than the read](#Can-reads-share-a-round?). This exercise takes about ten minutes.
+// running, whose confirmations may be older than the read. This exercise takes about ten minutes.
 //
 // `MyReads` is just the reading part of a leader of three servers, which has already committed an entry of its own term. Its copy always
 // says `old`, which becomes stale if another leader takes over and commits Ann's write.
