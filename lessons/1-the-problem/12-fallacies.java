@@ -623,8 +623,10 @@ long millisFor(int calls) {
     return Caller.in(run.nodes()).finished().toMillis();
 }
 int items = 100;
-System.out.println(items + " items, one call each: " + millisFor(items) + " ms\n"
-        + "one call for all of them: " + millisFor(1) + " ms");
+for (int perCall : List.of(1, items)) {
+    long millis = millisFor(Math.ceilDiv(items, perCall));
+    System.out.println(items + " items, " + perCall + " per call: " + millis + " ms");
+}
 
 // %% [markdown]
 // That is 100 × 50 ms = 5 s against 50 ms, as long as the batch is small enough for its size not to matter. Our server takes no time at

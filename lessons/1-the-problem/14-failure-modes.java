@@ -838,8 +838,9 @@ failure("omission: receives nothing for a while",
 failure("omission: down during the write", new Fault.Crash(begin, end, 0));
 
 // %%
-failure("timing: 20 ms late", new Fault.Pause(begin, end, 0));
-failure("timing: 200 ms late", new Fault.Slow(begin, end, 0, ms(200)));
+int late = 200;                                            // ms
+failure("timing: paused for a while", new Fault.Pause(begin, end, 0));
+failure("timing: " + late + " ms late", new Fault.Slow(begin, end, 0, ms(late)));
 failure("amnesia, while r3 and r4 lag", new Fault.Crash(ms(20), ms(21), 0),
         new Fault.Lag(begin, end, List.of(5), List.of(3, 4), ms(100)));
 failure("Byzantine: lies", new Fault.Byzantine(begin, null, 0, Fault.Lie.LIE));

@@ -230,8 +230,9 @@ class NewestFirst extends Database {               // LIFO
 // %%
 var remedies = new LinkedHashMap<String, Supplier<Database>>();
 remedies.put("none", Database::new);
-remedies.put("queue of 600", () -> new Bounded(600));
-remedies.put("queue of 150", () -> new Bounded(150));
+for (int limit : List.of(600, 150)) {
+    remedies.put("queue of " + limit, () -> new Bounded(limit));
+}
 remedies.put("deadlines", Punctual::new);
 remedies.put("LIFO", NewestFirst::new);
 shedLoad(280, (demand, n) -> new Web(demand).trying(n), remedies)

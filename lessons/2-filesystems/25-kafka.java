@@ -277,11 +277,11 @@ compareMinInSync(KafkaPartition::new)
 // Crash the leader, and then press **switch the minimum**. The next cell repeats the picture's opening, with Kafka's default.
 
 // %%
-var alone = new KafkaPartition(true, 1);           // acks=all, min.insync.replicas=1
+var alone = new KafkaPartition(true, 1);           // acks=all; min.insync.replicas
 alone.dropOut("b3");
 alone.dropOut("b2");
-alone.produce("jam");
-reveal(fewest, "" + alone.view().copies(alone.acked.getFirst()))
+boolean isAccepted = alone.produce("jam");
+reveal(fewest, isAccepted ? "" + alone.view().copies("jam") : "none: jam is refused")
 
 // %% [markdown]
 // "All" means all *in-sync* replicas, and that set can shrink to the leader alone. The topic's setting

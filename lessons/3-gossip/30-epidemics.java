@@ -563,7 +563,7 @@ knob("sites", List.of(usualSize / 10, usualSize, usualSize * 10), n -> curves(n)
 // To see the end of the spread, let push and pull race each other.
 
 // %%
-var pushAndPull = race(1_000, 1);        // one run of each: 1,000 sites, seed 1
+var pushAndPull = race(1_000, 1);        // one run of each: the sites, the seed
 pushAndPull
 
 // %% [markdown]

@@ -447,8 +447,10 @@ Run<?> powerCut() {
 }
 
 // %%
+int entered = 8;
 ruleSwitch(3, () -> powerCut())
-        .check("south shows 8", run -> ((Door) run.node(SOUTH)).shown == 8)
+        .check("south shows " + entered,
+                run -> ((Door) run.node(SOUTH)).shown == entered)
         .show(run -> totalsOverTime(run))
 
 // %% [markdown]

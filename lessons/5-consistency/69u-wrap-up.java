@@ -85,7 +85,7 @@ tryOut("last writer wins", () -> new LastWriter(3));
 stories.pivot("store", "cut off", "silent", sum).setName("requests with no response")
 
 // %% [markdown]
-// No: isolating Europe hurts too. Only America costs nothing, since neither Ann nor Bob uses it. Of these four stores, only the one that may
+// No: isolating Europe hurts too. Only isolating America costs nothing, since neither Ann nor Bob uses it. And only the store that may
 // lose a write always answers. *Try it:* add Dynamo, `new Server(3, r, w)`, with quorums of your choice.
 
 // %% tags=["check"]

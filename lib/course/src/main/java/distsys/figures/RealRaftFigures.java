@@ -93,7 +93,8 @@ public final class RealRaftFigures {
         return shop(server)
                 .fault(new Fault.Cut(ms(110), seconds(9), List.of(0), List.of(1, 2), false))
                 .client("Ann", sends(280, 2, new Raft.Put("db", "new")))
-                .client("Bob", sends(at, asked, new Raft.Get("db"))).run(ms(480));
+                .client("Bob", sends(at, asked, new Raft.Get("db")))
+                .run(ms(Math.max(480, at + 145)));
     }
 
     /** What Bob is told, as a title. */
@@ -105,8 +106,10 @@ public final class RealRaftFigures {
 
     /** Each server's db and role, without Raft's own messages. */
     public static StateTimeline bars(Run<?> run) {
+        long asked = run.trace().ofKind(Kind.SEND, "Get").stream().findFirst()
+                .map(e -> e.time() / 1_000_000).orElse(270L);
         return run.timeline().rows("Bob", "n0", "n1", "n2", "Ann").states("db = {db} · {role}")
-                .between(ms(270), ms(430))
+                .between(ms(Math.min(270, asked)), ms(Math.max(430, asked + 50)))
                 .message("Put", "write {value}").message("Ok", "done")
                 .message("Get", "db?").message("Value", "it is {value}")
                 .message("ConfirmLeader", "confirm?").message("LeaderConfirmed", "yes")

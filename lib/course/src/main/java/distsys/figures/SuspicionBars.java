@@ -20,12 +20,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** The picture of "SWIM" in which the reader drags the end of n3's pause past a deadline. */
 public final class SuspicionBars {
 
     private static final String PAUSE = "pause", TIMER = "timer", HANDLE = "end of n3’s pause";
-    private static final List<String> LANES = List.of(PAUSE, "n3", "n0", "n1", "n2", TIMER);
     private static final int SLEEPER = 3;
     /** In seconds. A bar that is shorter than {@code ROOMY} has no room for words on a phone. */
     private static final int BEGIN = 2, LENGTH = 15;
@@ -51,11 +51,22 @@ public final class SuspicionBars {
 
     private SuspicionBars() {}
 
-    /** Runs these four nodes once for each length of the pause. */
+    /**
+     * Runs these nodes once for each length of the pause.
+     *
+     * @throws IllegalArgumentException if n3 is not among them
+     */
     public static TimeBars dragThePause(Cluster<Swim> nodes) {
+        int size = nodes.run(Duration.ZERO).nodes().size();
+        if (size <= SLEEPER) {
+            throw new IllegalArgumentException("This picture pauses n3, so it needs four nodes.");
+        }
+        var lanes = new ArrayList<>(List.of(PAUSE, "n" + SLEEPER));
+        IntStream.range(0, size).filter(i -> i != SLEEPER).forEach(i -> lanes.add("n" + i));
+        lanes.add(TIMER);
         Run<Swim> unanswered = paused(nodes, LENGTH);
         Phase first = earliest(phases(unanswered), Status.SUSPECT);
-        return TimeBars.of(LANES, LENGTH, setting -> {
+        return TimeBars.of(lanes, LENGTH, setting -> {
                     int end = setting.value(HANDLE);
                     return outcome(phases(paused(nodes, end)), end, first);
                 })

@@ -113,8 +113,7 @@ final class Claims {
         Predicate<Move> isAsBefore = move -> {
             String after = others.apply(move.to());
             return after.equals(before) || Ids.onlyRenews(before, after)
-                    && (brokenAtRest(expiry.to()).isEmpty()
-                            || staysBroken(world, workers, key, Ids.count(before)));
+                    && repairsNothing(world, workers, key, Ids.count(before));
         };
         return workers.stream().allMatch(who -> endsWith(expiry, who,
                 isAsBefore.or(move -> workers.stream().anyMatch(rival -> !rival.equals(who)
@@ -122,8 +121,9 @@ final class Claims {
     }
 
     /** A round may replace just one id, so a repair can take as many rounds as there are ids. */
-    private boolean staysBroken(World world, List<Integer> workers, Store.Key key, long rounds) {
+    private boolean repairsNothing(World world, List<Integer> workers, Store.Key key, long rounds) {
         Optional<String> failure = brokenAtRest(afterExpiry(world, key).to());
+        if (failure.isEmpty()) return true;
         Set<World> reached = Set.of(world);
         for (long round = 0; round < rounds; round++) {
             var next = new HashSet<World>();

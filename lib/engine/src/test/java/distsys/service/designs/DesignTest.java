@@ -153,6 +153,27 @@ class DesignTest {
                 }).atRest("valid", () -> tokens.stream().noneMatch(isRevoked)).check().orThrow();
     }
 
+    @Test void theClaimThatIsNeverRepairedIsBlamed() {
+        Rows<String> revoked = db.table("revoked");
+        List<String> tokens = List.of("a", "b", "c");
+        Predicate<String> isRevoked = name ->
+                redis.get(name) instanceof String token && token.equals(revoked.get(name));
+        Design design = new Design().faults(0)
+                .given(() -> tokens.forEach(name -> redis.setEx(name, Design.uuid())))
+                .request("revoke", () -> tokens.forEach(name -> {
+                    if (redis.get(name) instanceof String token) revoked.put(name, token);
+                })).worker("A", () -> {
+                    if (!redis.setNxEx("leader", 1)) return;
+                    tokens.stream().filter(isRevoked).findFirst().ifPresent(name ->
+                            redis.setEx(name.equals("c") ? "a" : name, Design.uuid()));
+                });
+        for (String name : tokens) {
+            design = design.atRest(name + " valid", () -> !isRevoked.test(name));
+        }
+        String report = design.check().text();
+        assertTrue(report.startsWith("“c valid” does not hold"), report);
+    }
+
     @Test void aTakeoverIsNoWork() {
         Function<String, Runnable> lead = me -> () -> {
             if (redis.setNxEx("leader", me)) redis.setEx("address", me + Design.uuid());
