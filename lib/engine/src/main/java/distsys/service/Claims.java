@@ -19,7 +19,7 @@ final class Claims {
 
     private final Design design;
     private final Moves moves;
-    private final Map<Store, Optional<String>> always = new HashMap<>(), atRest = new HashMap<>();
+    private final Map<Store, List<String>> always = new HashMap<>(), atRest = new HashMap<>();
     private final Map<World, Boolean> idle = new HashMap<>();
 
     Claims(Moves moves) {
@@ -36,11 +36,12 @@ final class Claims {
                         + attempt.lineOfBug());
             }
         }
-        return always.computeIfAbsent(world.store(), store -> broken(store, false))
-                .or(() -> isAtRest(world) ? brokenAtRest(world) : Optional.empty());
+        return always.computeIfAbsent(world.store(), store -> broken(store, false)).stream()
+                .findFirst().or(() -> isAtRest(world) ? brokenAtRest(world).stream().findFirst()
+                        : Optional.empty());
     }
 
-    private Optional<String> brokenAtRest(World world) {
+    private List<String> brokenAtRest(World world) {
         return atRest.computeIfAbsent(world.store(), store -> broken(store, true));
     }
 
@@ -49,21 +50,22 @@ final class Claims {
                 + (thrown.getMessage() == null ? "" : ": " + thrown.getMessage());
     }
 
-    private Optional<String> broken(Store store, boolean isAtRest) {
+    private List<String> broken(Store store, boolean isAtRest) {
+        var failures = new ArrayList<String>(0);
         for (Claim claim : design.claims()) {
             if (claim.isOnlyAtRest() != isAtRest) continue;
             String name = "“" + claim.name() + "”";
             try {
                 if (!Caller.directly(new Workspace(store, Store.NOBODY),
                         claim.test()::getAsBoolean)) {
-                    return Optional.of(name + " does not hold");
+                    failures.add(name + " does not hold");
                 }
             } catch (RuntimeException | AssertionError thrown) {
-                return Optional.of("The claim " + name + " throws " + words(thrown)
+                failures.add("The claim " + name + " throws " + words(thrown)
                         + Refusal.line(thrown));
             }
         }
-        return Optional.empty();
+        return failures;
     }
 
     /** All requests are done, nothing is on its way, and no worker has anything to do. */
@@ -120,15 +122,20 @@ final class Claims {
                         && endsWith(afterExpiry(move.to(), key), rival, isAsBefore)))));
     }
 
-    /** A round may replace just one id, so a repair can take as many rounds as there are ids. */
+    /**
+     * A repair leaves fewer claims broken, and no others, so repairs cannot go on for ever. A round
+     * may replace just one id, so one can take as many rounds as there are ids.
+     */
     private boolean repairsNothing(World world, List<Integer> workers, Store.Key key, long rounds) {
-        Optional<String> failure = brokenAtRest(afterExpiry(world, key).to());
-        if (failure.isEmpty()) return true;
+        List<String> failures = brokenAtRest(afterExpiry(world, key).to());
+        if (failures.isEmpty()) return true;
+        Predicate<List<String>> isBetter = left ->
+                left.size() < failures.size() && failures.containsAll(left);
         Set<World> reached = Set.of(world);
         for (long round = 0; round < rounds; round++) {
             var next = new HashSet<World>();
             Predicate<Move> isBroken = move ->
-                    !next.add(move.to()) || brokenAtRest(move.to()).equals(failure);
+                    !next.add(move.to()) || !isBetter.test(brokenAtRest(move.to()));
             if (!reached.stream().allMatch(one -> workers.stream()
                     .allMatch(who -> endsWith(afterExpiry(one, key), who, isBroken)))) {
                 return false;

@@ -22,6 +22,7 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -172,6 +173,26 @@ class DesignTest {
         }
         String report = design.check().text();
         assertTrue(report.startsWith("“c valid” does not hold"), report);
+    }
+
+    @Test void breakingOneClaimToRepairAnotherIsNoRepair() {
+        Rows<String> revoked = db.table("revoked");
+        BooleanSupplier isValid = () ->
+                !(redis.get("vault") instanceof String token && token.equals(revoked.get("vault")));
+        BooleanSupplier isSynced = () -> redis.get("vault") == null || redis.get("edge") == null
+                || redis.get("vault").equals(redis.get("edge"));
+        assertTrue(new Design().faults(0).given(() -> {
+            redis.setEx("vault", Design.uuid());
+            redis.setEx("edge", redis.get("vault"));
+        }).request("revoke", () -> {
+            if (redis.get("vault") instanceof String token) revoked.put("vault", token);
+        }).worker("A", () -> {
+            if (!redis.setNxEx("leader", 1)) return;
+            if (!isValid.getAsBoolean()) redis.setEx("vault", Design.uuid());
+            else if (!isSynced.getAsBoolean() && redis.get("edge") instanceof String old) {
+                redis.setEx("vault", old);
+            }
+        }).atRest("valid", isValid).atRest("synced", isSynced).check().fails());
     }
 
     @Test void aTakeoverIsNoWork() {
