@@ -321,7 +321,9 @@ Cluster<Node<?>> echoCalls(int calls, Duration timeout) {
     return cluster(1, EchoServer::new).with(1, () -> new RpcClient(calls, timeout))
             .names("server", "client").latency(constant(ms(10)));
 }
-List<Object> resultsOf(Run<?> run) { return ((RpcClient) run.node(1)).results; }
+List<Object> resultsOf(Run<?> run) {
+    return ((RpcClient) run.nodes().getLast()).results;
+}
 
 var lossy = echoCalls(4, ms(30)).loss(0.2).seed(21).run();
 drawCalls(lossy, resultsOf(lossy))

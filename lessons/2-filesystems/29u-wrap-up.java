@@ -85,7 +85,7 @@ XYChart plot = new XYChartBuilder().title("How long does a crash stop the writes
 for (Table one : waits.splitOn("system").asTableList()) {
     plot.addSeries(one.getString(0, "system"),
             one.numberColumn("patience").asDoubleArray(),
-            one.numberColumn(2).asDoubleArray());
+            one.numberColumn("Mean [wait]").asDoubleArray());
 }
 plot
 
@@ -93,7 +93,7 @@ plot
 // On average, the lease even wins. A timeout starts afresh at the last heartbeat, but our master never renews a lease early, so about half of
 // it has passed when its holder crashes. GFS waited so long only because its lease was long.
 //
-// *Try it:* summarize with `max` instead of `mean`. Does the lease still win?
+// *Try it:* summarize with `max` instead of `mean`, and plot the column `Max [wait]`. Does the lease still win?
 
 // %% tags=["check"]
 {

@@ -74,7 +74,8 @@ var bars = new CategoryChartBuilder().title("How many nodes does the rumour reac
         .xAxisTitle("length of the partition").yAxisTitle("nodes, on average").build();
 for (Table one : reach.splitOn("k").asTableList()) {       // XChart: a series per k
     bars.addSeries("k = " + one.getString(0, "k"),
-            one.stringColumn("partition").asList(), one.doubleColumn(2).asList());
+            one.stringColumn("partition").asList(),
+            one.doubleColumn("Mean [informed]").asList());
 }
 bars
 

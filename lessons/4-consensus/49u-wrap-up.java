@@ -211,7 +211,7 @@ Table elections = bench.sweep("one down", 100, 2_000)      // a range of 100 ms
         .append(bench.sweep("one down", 200, 2_000))
         .append(bench.sweep("two down", 100, 2_000));
 Table shares = elections.summarize("split", mean).by("cluster", "range");
-shares.joinOn("cluster", "range").inner(paper.table())
+shares.joinOn("cluster", "range").leftOuter(paper.table())
 
 // %% tags=["check"]
 {

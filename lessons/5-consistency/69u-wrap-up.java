@@ -85,8 +85,8 @@ tryOut("last writer wins", () -> new LastWriter(3));
 stories.pivot("store", "cut off", "silent", sum).setName("requests with no response")
 
 // %% [markdown]
-// No: isolating Europe hurts too. Only isolating America costs nothing, since neither Ann nor Bob uses it. And only the store that may
-// lose a write always answers. *Try it:* add Dynamo, `new Server(3, r, w)`, with quorums of your choice.
+// No: isolating Europe hurts too. Only isolating America costs nothing, since neither Ann nor Bob uses it. Of these four stores, only the
+// one that may lose a write always answers. *Try it:* add Dynamo, `new Server(3, r, w)`, with quorums of your choice.
 
 // %% tags=["check"]
 {
@@ -162,7 +162,7 @@ Table reads = bench.sweep("fast writes", 0, 2_000)         // a wait of 0 ms
         .append(bench.sweep("slow writes", 0, 2_000))
         .append(bench.sweep("slow writes", 65, 2_000));
 Table shares = reads.summarize("fresh", mean).by("store", "wait");
-shares.joinOn("store", "wait").inner(paper.table())
+shares.joinOn("store", "wait").leftOuter(paper.table())
 
 // %% tags=["check"]
 {

@@ -82,6 +82,9 @@ public final class RealRaftFigures {
         };
     }
 
+    /** When Ann's write is acknowledged, in ms. A read that begins earlier may miss it. */
+    private static final int WRITTEN = 320;
+
     /** Three servers, with db = old. */
     public static Cluster<Node<?>> shop(Supplier<Server> server) {
         return cluster(3, server).latency(constant(ms(10)))
@@ -115,7 +118,7 @@ public final class RealRaftFigures {
                 .message("ConfirmLeader", "confirm?").message("LeaderConfirmed", "yes")
                 .message("NotLeader", "not leader")
                 .tone("wait", "db = old").tone("good", "db = new", "it is new")
-                .tone("harm", "it is old").title(ending(run))
+                .tone(asked < WRITTEN ? "wait" : "harm", "it is old").title(ending(run))
                 .subtitle("each server's db and role; "
                         + "n0 is cut off in term 1, and the others move on to term 2");
     }

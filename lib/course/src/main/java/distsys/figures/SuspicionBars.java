@@ -26,7 +26,8 @@ import java.util.stream.IntStream;
 public final class SuspicionBars {
 
     private static final String PAUSE = "pause", TIMER = "timer", HANDLE = "end of n3’s pause";
-    private static final int SLEEPER = 3;
+    /** With more nodes, the deadline would lie beyond the picture. */
+    private static final int SLEEPER = 3, MOST_NODES = 8;
     /** In seconds. A bar that is shorter than {@code ROOMY} has no room for words on a phone. */
     private static final int BEGIN = 2, LENGTH = 15;
     private static final double ROOMY = 2.8;
@@ -54,12 +55,12 @@ public final class SuspicionBars {
     /**
      * Runs these nodes once for each length of the pause.
      *
-     * @throws IllegalArgumentException if n3 is not among them
+     * @throws IllegalArgumentException unless there are four to eight
      */
     public static TimeBars dragThePause(Cluster<Swim> nodes) {
         int size = nodes.run(Duration.ZERO).nodes().size();
-        if (size <= SLEEPER) {
-            throw new IllegalArgumentException("This picture pauses n3, so it needs four nodes.");
+        if (size <= SLEEPER || size > MOST_NODES) {
+            throw new IllegalArgumentException("This picture needs four to eight nodes.");
         }
         var lanes = new ArrayList<>(List.of(PAUSE, "n" + SLEEPER));
         IntStream.range(0, size).filter(i -> i != SLEEPER).forEach(i -> lanes.add("n" + i));
@@ -70,7 +71,8 @@ public final class SuspicionBars {
                     int end = setting.value(HANDLE);
                     return outcome(phases(paused(nodes, end)), end, first);
                 })
-                .handle(HANDLE, 5, 12, 8).axis("time (s)", 3)
+                .handle(HANDLE, 5, Math.clamp((int) first.to + 2, 12, LENGTH - 1), 8)
+                .axis("time (s)", 3)
                 .title("Can n3 refute the suspicion before the deadline?")
                 .subtitle("Each node’s bar shows what it believes about n3: a status and an "
                         + "incarnation number. Drag the end of the pause.");
