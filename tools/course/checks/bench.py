@@ -8,7 +8,7 @@ import time
 
 from ..base.cli_parser import Parser
 from ..base.failure import WRONG_USE, YES, Failure
-from ..base.paths import LIBRARY
+from ..base.paths import LIBRARY, ROOT
 from ..base.process import without_java_options
 from ..base.say import progress, result
 from ..base.steps import ensure
@@ -20,7 +20,7 @@ REPETITIONS = 5
 
 def parser() -> Parser:
     parser = Parser("bench", "run a benchmark; options after its name are passed on")
-    parser.add_argument("name", help="kernel (start-up, first chart and stop button), trace (a page with 10,000 events), or one of the library's: sim, explore, check, raft, raft-faults SEEDS, gossip, serve")
+    parser.add_argument("name", help="kernel (start-up, first chart and stop button), trace (a page with 10,000 events), or one of the library's: sim, explore, check, raft, raft-faults SEEDS, gossip, serve, porcupine (needs Go)")
     parser.add_argument("options", nargs=argparse.REMAINDER,
                         help="passed on; --json prints an array of {bench, workload, metric, value, unit, threads}")
     return parser
@@ -31,7 +31,7 @@ def of_the_library(name: str, rest: list[str]) -> int:
     class_path = compiled_tests.class_path(LIBRARY)
     # JMH 1.37 still uses what newer JDKs warn of; the warnings would stand among the rows.
     return subprocess.run([jdk.find().java, "--sun-misc-unsafe-memory-access=allow", "-cp", class_path, "distsys.bench.Main", name, *rest],
-                          cwd=LIBRARY if name == "serve" else None, env=without_java_options()).returncode
+                          cwd={"serve": LIBRARY, "porcupine": ROOT}.get(name), env=without_java_options()).returncode
 
 
 def of_the_kernel() -> list[dict[str, object]]:

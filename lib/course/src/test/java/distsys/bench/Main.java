@@ -10,7 +10,7 @@ import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
-/** {@code ./course bench sim|check|explore|raft|gossip|serve [WORKLOAD…] [--json]}: runs the benchmarks and prints one row a figure. */
+/** {@code ./course bench sim|check|explore|raft|gossip|serve|porcupine [WORKLOAD…] [--json]}: runs the benchmarks and prints one row a figure. */
 public final class Main {
 
     private Main() {}
@@ -23,8 +23,8 @@ public final class Main {
         boolean exploring = !words.isEmpty() && words.getFirst().equals("explore");     // its workloads may be named after it
         boolean running = words.size() > 1 && words.getFirst().equals("sim") && SimBench.WORKLOADS.containsAll(words.subList(1, words.size()));
         boolean storm = !words.isEmpty() && words.getFirst().equals("raft-faults");     // a number of seeds may stand after it
-        if (!exploring && !running && !storm && !List.of("sim", "check", "raft", "gossip", "serve").containsAll(words)) {
-            System.err.println("there is no benchmark " + words + "; there are: sim, check, explore, raft, raft-faults, gossip, serve");
+        if (!exploring && !running && !storm && !List.of("sim", "check", "raft", "gossip", "serve", "porcupine").containsAll(words)) {
+            System.err.println("there is no benchmark " + words + "; there are: sim, check, explore, raft, raft-faults, gossip, serve, porcupine");
             System.exit(64);
         }
         var rows = new ArrayList<Row>();
@@ -35,6 +35,7 @@ public final class Main {
         if (words.contains("raft")) rows.addAll(RaftBench.rows());
         if (words.contains("gossip")) rows.addAll(GossipBench.rows());
         if (words.contains("serve")) rows.addAll(ServeBench.rows());
+        if (words.contains("porcupine")) rows.addAll(PeerBench.rows());
         if (List.of(args).contains("--json")) System.out.println(new ObjectMapper().writeValueAsString(rows));
         else rows.forEach(r -> System.out.println(String.format(Locale.ROOT, "%-7s %-18s %-24s %,16.3f %s", r.bench, r.workload, r.metric, r.value, r.unit)));
     }

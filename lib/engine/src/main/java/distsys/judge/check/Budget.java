@@ -1,14 +1,40 @@
 package distsys.judge.check;
 
-/** How much a check may look at before it says that it does not know. Counted in states, so that every machine gives up at the same point. */
+import java.util.Locale;
+
+/**
+ * How much a check may look at, and keep, before it says that it does not know. Both are counted, not measured, so that every machine
+ * gives up at the same point.
+ */
 final class Budget {
 
-    private final long whole;
+    /** A search may keep this many bytes, or more with a larger budget than the usual. */
+    private static final long LEAST_BYTES = 200_000_000, BYTES_PER_STATE = 50;
+
+    private final long whole, bytes;
     private long left;
+    private boolean isFull;
 
     Budget(long states) {
+        this(states, Math.max(LEAST_BYTES, BYTES_PER_STATE * Math.min(states, Configurations.MOST)));
+    }
+
+    private Budget(long states, long bytes) {
         whole = states;
         left = states;
+        this.bytes = bytes;
+    }
+
+    /** Whether one search may keep so many bytes. */
+    boolean holds(long kept) {
+        isFull |= kept > bytes;
+        return kept <= bytes;
+    }
+
+    /** Completes the words "the search gave up …". */
+    String limit() {
+        return isFull && more() ? String.format(Locale.ROOT, "at its limit of %,d MB", bytes / 1_000_000)
+                : String.format(Locale.ROOT, "after %,d states", whole);
     }
 
     /** Takes a number of states; false if so many are not left. */
@@ -19,9 +45,10 @@ final class Budget {
 
     /** Lets a search take at most so many of what is left. */
     <T> T share(long most, java.util.function.Function<Budget, T> search) {
-        var share = new Budget(Math.min(most, Math.max(0, left)));
+        var share = new Budget(Math.min(most, Math.max(0, left)), bytes);
         T found = search.apply(share);
         left -= share.whole - Math.max(0, share.left);
+        isFull |= share.isFull;
         return found;
     }
 

@@ -2,31 +2,40 @@ package distsys.judge.check;
 
 import java.util.Arrays;
 
-/** A set of rows of equal length, whose first number is never -1: open addressing in one array. */
+/** A set of rows of equal length. The rows lie in blocks, which never move, and a hash table holds their numbers. */
 final class Configurations {
 
+    /** The bytes that a budget grants so many states keep the table within what an array can hold. */
+    static final long MOST = 1 << 27;
+
+    /** Most searches are tiny, and the smallest block must be too. */
+    private static final int BLOCK = 32;
+
     private final int width;
-    private long[] table;
-    private int size, mask;
+    private long[][] blocks = new long[4][];
+    /** A row's hash in the upper half, and its number plus one in the lower; 0 in a free slot. */
+    private long[] table = new long[64];
+    private int size;
 
     Configurations(int width) {
         this.width = width;
-        allocate(1 << 6);
-    }
-
-    private void allocate(int slots) {
-        table = new long[slots * width];
-        Arrays.fill(table, -1);
-        mask = slots - 1;
     }
 
     /** Adds {@code rows[from … from + width)}; false if it is there already. */
     boolean add(long[] rows, int from) {
-        if (2 * size > mask) grow();
-        int slot = find(rows, from);
-        if (table[slot * width] != -1) return false;
-        System.arraycopy(rows, from, table, slot * width, width);
-        size++;
+        if (2 * size >= table.length) grow();
+        long mixed = 0;
+        for (int i = 0; i < width; i++) mixed = (mixed ^ rows[from + i]) * 0x9E3779B97F4A7C15L + (mixed >>> 29);
+        int hash = (int) (mixed >>> 32 ^ mixed), mask = table.length - 1, slot = hash & mask;
+        for (; table[slot] != 0; slot = slot + 1 & mask) {
+            if ((int) (table[slot] >>> 32) != hash) continue;
+            int row = (int) table[slot] - 1, at = row % BLOCK * width;
+            if (Arrays.equals(blocks[row / BLOCK], at, at + width, rows, from, from + width)) return false;
+        }
+        if (size / BLOCK == blocks.length) blocks = Arrays.copyOf(blocks, 2 * blocks.length);
+        if (size % BLOCK == 0) blocks[size / BLOCK] = new long[BLOCK * width];
+        System.arraycopy(rows, from, blocks[size / BLOCK], size % BLOCK * width, width);
+        table[slot] = (long) hash << 32 | ++size;
         return true;
     }
 
@@ -34,19 +43,19 @@ final class Configurations {
         return size;
     }
 
-    private int find(long[] rows, int from) {
-        long hash = 0;
-        for (int i = 0; i < width; i++) hash = (hash ^ rows[from + i]) * 0x9E3779B97F4A7C15L + (hash >>> 29);
-        int slot = (int) (hash >>> 32 ^ hash) & mask;
-        while (table[slot * width] != -1 && !Arrays.equals(table, slot * width, slot * width + width, rows, from, from + width)) slot = slot + 1 & mask;
-        return slot;
+    long bytes() {
+        return Long.BYTES * ((long) size * width + table.length);
     }
 
     private void grow() {
         long[] old = table;
-        allocate(2 * (mask + 1));
-        for (int i = 0; i < old.length; i += width) {
-            if (old[i] != -1) System.arraycopy(old, i, table, find(old, i) * width, width);
+        table = new long[2 * old.length];
+        int mask = table.length - 1;
+        for (long entry : old) {
+            if (entry == 0) continue;
+            int slot = (int) (entry >>> 32) & mask;
+            while (table[slot] != 0) slot = slot + 1 & mask;
+            table[slot] = entry;
         }
     }
 }

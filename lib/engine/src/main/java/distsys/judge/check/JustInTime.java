@@ -20,9 +20,6 @@ import java.util.List;
  */
 final class JustInTime {
 
-    /** So many numbers of open calls are kept, at most. */
-    private static final long MOST_OPEN = 100_000_000;
-
     /** States after which a search counts as long, and a number of states that none reaches. */
     private static final int LONG = 1_000, NEVER = Integer.MAX_VALUE;
 
@@ -51,6 +48,8 @@ final class JustInTime {
     /** For each return, where its open calls begin in {@link #open}. */
     private int[] openFrom;
     private int[] open = new int[64];
+    /** The calls that never return, in order, and for each return how many of them have been made. */
+    private int[] endless, endlessBy;
     private final int[] slot;
     private final boolean[] pending, looks;
     /** Those from here on may be left out: they took effect between call and return, or never. */
@@ -117,10 +116,12 @@ final class JustInTime {
         Arrays.sort(order, 0, m);
         events = new int[m];
         openFrom = new int[m + 1];
+        endless = new int[2 * operations.size() - m];
+        endlessBy = new int[m];
         var taken = new BitSet();
         var now = new ArrayList<Integer>();
         Comparator<Integer> byReturn = Comparator.<Integer>comparingInt(i -> end[i]).thenComparingInt(i -> operations.get(i).called());
-        int size = 0, slots = 0;
+        int size = 0, slots = 0, unanswered = 0;
         for (int e = 0; e < m; e++) {
             events[e] = (int) order[e];
             openFrom[e] = size;
@@ -129,10 +130,11 @@ final class JustInTime {
                 slot[i] = taken.nextClearBit(0);
                 taken.set(slot[i]);
                 slots = Math.max(slots, slot[i] + 1);
-                int place = java.util.Collections.binarySearch(now, i, byReturn);
-                now.add(-place - 1, i);
+                if (pending[i]) endless[unanswered++] = i;
+                else now.add(-java.util.Collections.binarySearch(now, i, byReturn) - 1, i);
             } else {
-                if ((long) size + now.size() > MOST_OPEN) return false;
+                endlessBy[e] = unanswered;
+                if (!budget.holds(2L * Integer.BYTES * (size + now.size()))) return false;
                 if (size + now.size() > open.length) open = Arrays.copyOf(open, Math.max(2 * open.length, size + now.size()));
                 for (Integer o : now) open[size++] = o;
                 now.remove(java.util.Collections.binarySearch(now, i, byReturn));
@@ -157,7 +159,8 @@ final class JustInTime {
             int event = (int) (rows[row] >>> 32), state = seen((int) rows[row], event);
             rows[row] = (long) event << 32 | state;
             if (!visited.add(rows, row)) continue;
-            if (!budget.take(1)) return result(Verdict.UNKNOWN);
+            long bytes = visited.bytes() + transitions.bytes() + (long) Long.BYTES * rows.length + (long) Integer.BYTES * open.length;
+            if (!budget.take(1) || !budget.holds(bytes)) return result(Verdict.UNKNOWN);
             if (visited.size() == mergedFrom) outlook = Outlook.of(operations, end, type, transitions);
             note(event, state);
             // The last row pushed is the first tried: the one in which just the returning call takes effect. Rows grow over this one.
@@ -165,14 +168,15 @@ final class JustInTime {
             int base = depth;
             stamp++;
             boolean moves = false;
-            for (int i = openFrom[event]; i < openFrom[event + 1]; i++) {
-                int o = open[i];
-                if (has(here, 0, slot[o])) continue;
+            for (int i = openFrom[event], returning = openFrom[event + 1]; i < returning + endlessBy[event]; i++) {
+                int o = i < returning ? open[i] : endless[i - returning];
+                if (has(here, 0, slot[o]) || tried[transitions.call(o)] == stamp) continue;
                 int next = transitions.next(state, o);
                 if (next != Transitions.REFUSED) next = seen(next, event);
-                if (next == Transitions.REFUSED || pending[o] && next == state || tried[transitions.call(o)] == stamp) continue;
+                if (next == Transitions.REFUSED || pending[o] && next == state) continue;
                 tried[transitions.call(o)] = stamp;
                 moves |= next != state;
+                if (!budget.holds(transitions.bytes() + (long) Long.BYTES * rows.length)) return result(Verdict.UNKNOWN);
                 push(here, o, next, event);
             }
             // Where no open call changes the state, all but the returning one may as well take effect later. It is the first, if it can.

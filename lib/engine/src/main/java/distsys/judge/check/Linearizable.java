@@ -24,11 +24,17 @@ import java.util.Objects;
  */
 public final class Linearizable implements Checker {
 
-    /** States of the search for which memory is certain to last. */
+    /** States of the search. It also gives up once it would keep 200 MB, or 50 bytes for each state of a larger budget. */
     public static final long BUDGET = 4_000_000;
 
     /** States that one try to make the explanation smaller may cost, and that it may cost to say what would have been right. */
     private static final long SMALL = 20_000;
+
+    /** Operations of a history whose explanation is quickly made small. */
+    private static final int SHORT = 1_000;
+
+    /** With so few calls that timed out, leaving some out saves less than it costs. */
+    private static final int FEW_TIMEOUTS = 4;
 
     private final DataType type;
     private final long states;
@@ -74,7 +80,7 @@ public final class Linearizable implements Checker {
     }
 
     /** The operations that took or may have taken effect, one list for each key where they can be judged apart. */
-    private List<List<Operation>> parts(History history) {
+    List<List<Operation>> parts(History history) {
         var whole = new ArrayList<Operation>();
         for (Operation o : history.operations()) if (!o.isFailed()) whole.add(o);
         Map<Object, List<Operation>> byKey = new LinkedHashMap<>();
@@ -95,7 +101,30 @@ public final class Linearizable implements Checker {
             case ValueSet _ -> SetLevels.judge(part);
             default -> null;
         };
-        return fast != null ? fast : search(part, budget);
+        if (fast != null) return fast;
+        if (!Sources.applyTo(type)) return search(part, budget);
+        var sources = new Sources(part, type);
+        List<Operation> unexplained = sources.unexplainedRead();
+        List<Operation> needed = part.stream().filter(Operation::isPending).count() > FEW_TIMEOUTS ? sources.withoutUnseen() : part;
+        if (unexplained.isEmpty()) return search(needed, budget);
+        // In a short history, the search may find an earlier fault.
+        Part first = needed.size() > SHORT ? null : search(needed, new Budget(SMALL));
+        return first != null && first.verdict() == Verdict.FAIL ? first : new Part(Verdict.FAIL, unexplained, unexplained.getLast(), true);
+    }
+
+    /**
+     * Whether a history is known to be linearizable, with each process making one call at a time. It then keeps every weaker model, for
+     * which a search would be far longer.
+     */
+    boolean settles(History history) {
+        for (List<Operation> own : history.byProcess().values()) {
+            Operation last = null;
+            for (Operation o : own) {
+                if (last != null && !last.precedes(o)) return false;
+                if (o.isOk()) last = o;
+            }
+        }
+        return unfit(history).isEmpty() && verdict(history) == Verdict.PASS;
     }
 
     private static Part register(List<Operation> part) {
@@ -129,6 +158,11 @@ public final class Linearizable implements Checker {
     }
 
     private Ruling explained(Part failed) {
+        if (failed.isFewest()) {
+            List<Operation> shown = failed.culprits().stream().sorted(java.util.Comparator.comparingInt(Operation::called)).toList();
+            return new Ruling(Verdict.FAIL, List.of("not-linearizable"), Sentences.impossible(failed.stuck(), type, List.of(), true), type,
+                    shown, failed.stuck());
+        }
         Part found = failed.stuck() == null ? blamed(failed) : failed;
         List<Operation> few = Smallest.of(found.culprits(), type, (some, either) -> {
             var budget = new Budget(SMALL + 4L * some.size());

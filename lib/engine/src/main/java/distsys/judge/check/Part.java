@@ -9,8 +9,13 @@ import java.util.List;
  * @param culprits operations that fail on their own, as those of the history do; not yet the fewest. If the part is not decided, all of it
  * @param stuck    the one of them at whose return the search found no way on, or had not yet when it gave up; null if the data type's own
  *                 algorithm judged
+ * @param isFewest whether the culprits need no making smaller
  */
-record Part(Verdict verdict, List<Operation> culprits, Operation stuck) {
+record Part(Verdict verdict, List<Operation> culprits, Operation stuck, boolean isFewest) {
+
+    Part(Verdict verdict, List<Operation> culprits, Operation stuck) {
+        this(verdict, culprits, stuck, false);
+    }
 
     static Part pass() {
         return new Part(Verdict.PASS, List.of(), null);

@@ -51,7 +51,7 @@ final class Parts {
 
     /** What is known although not all parts were decided, and what would help. */
     String known() {
-        var text = new StringBuilder(String.format(Locale.ROOT, "Not known: the search gave up after %,d states.", budget.whole()));
+        var text = new StringBuilder("Not known: the search gave up " + budget.limit() + ".");
         if (all > 1) {
             text.append(String.format(Locale.ROOT, " Judged: %,d of %,d %s, all linearizable.", all - open.size(), all,
                     type instanceof ValueSet ? "values" : "keys"));

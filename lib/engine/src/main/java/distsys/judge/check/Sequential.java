@@ -15,8 +15,8 @@ import java.util.Map;
  * Sequential consistency: there is one order of all operations that keeps every process's own order and explains all answers (Lamport,
  * "How to make a multiprocessor computer that correctly executes multiprocess programs", 1979). Real time does not matter, so keys cannot
  * be judged apart, and no near-linear way is known: the question is NP-complete even for registers with distinct values (Gibbons and
- * Korach 1997). A search in which what only looks takes effect as soon as it can, within a budget; registers are asked first whether
- * each process alone has a view.
+ * Korach 1997). A linearizable history passes at once. Of others, registers are asked first whether each process alone has a view. Then
+ * comes a search, within a budget, in which what only looks takes effect as soon as it can.
  */
 public final class Sequential implements Checker {
 
@@ -52,23 +52,46 @@ public final class Sequential implements Checker {
     @Override public Ruling check(History history) {
         String problem = unfit(history);
         if (!problem.isEmpty()) throw new IllegalArgumentException(problem);
-        if (Accesses.problem(history, type, model()).isEmpty()) {
-            Ruling view = Views.causal(type).check(history);
-            if (view.verdict() == Verdict.FAIL) return new Ruling(Verdict.FAIL, List.of("not-sequential"), view.why(), type, view.part(), view.culprit());
-        }
+        if (isLinearizable(history)) return passed(history);
+        Ruling refuted = refuted(history);
+        if (refuted != null) return refuted;
         List<Operation> kept = kept(history);
-        var search = new Search(kept, type);
-        return switch (search.run(new Budget(states))) {
-            case PASS -> Ruling.pass(String.format(Locale.ROOT, "Sequential: one order of %,d operations of %,d processes explains them all.", history.size(), history.byProcess().size()), type);
+        var budget = new Budget(states);
+        return switch (new Search(kept, type).run(budget)) {
+            case PASS -> passed(history);
             case FAIL -> explained(kept);
-            case UNKNOWN -> Ruling.unknown(String.format(Locale.ROOT, "Not known: the search gave up after %,d states; check a shorter "
-                    + "history, or one with fewer clients.", states), type);
+            case UNKNOWN -> Ruling.unknown("Not known: the search gave up " + budget.limit() + "; check a shorter history, or one with "
+                    + "fewer clients and timeouts.", type);
         };
     }
 
+    private boolean isLinearizable(History history) {
+        return Linearizable.of(type).budget(states).settles(history);
+    }
+
+    private Ruling passed(History history) {
+        return Ruling.pass(String.format(Locale.ROOT, "Sequential: one order of %,d operations of %,d processes explains them all.",
+                history.size(), history.byProcess().size()), type);
+    }
+
+    /** A failure that is found without a search; null if there is none. */
+    private Ruling refuted(History history) {
+        if (Accesses.problem(history, type, model()).isEmpty()) {
+            Ruling view = Views.causal(type).searched(history);
+            return view.verdict() != Verdict.FAIL ? null
+                    : new Ruling(Verdict.FAIL, List.of("not-sequential"), view.why(), type, view.part(), view.culprit());
+        }
+        if (!Sources.applyTo(type)) return null;
+        for (List<Operation> part : Linearizable.of(type).parts(history)) {
+            Operation read = new Sources(part, type).readOfUnwrittenValue();
+            if (read != null) return notAllowed(read, List.of(read));
+        }
+        return null;
+    }
+
     @Override public Verdict verdict(History history) {
-        boolean accesses = Accesses.problem(history, type, model()).isEmpty();
-        if (accesses && Views.causal(type).verdict(history) == Verdict.FAIL) return Verdict.FAIL;
+        if (isLinearizable(history)) return Verdict.PASS;
+        if (refuted(history) != null) return Verdict.FAIL;
         return new Search(kept(history), type).run(new Budget(states));
     }
 
@@ -87,7 +110,10 @@ public final class Sequential implements Checker {
         ordered.sort(Comparator.comparingInt(Operation::called));
         var search = new Search(ordered, type);
         search.run(new Budget(BUDGET));
-        Operation culprit = search.stuck == null ? ordered.getLast() : search.stuck;
+        return notAllowed(search.stuck == null ? ordered.getLast() : search.stuck, ordered);
+    }
+
+    private Ruling notAllowed(Operation culprit, List<Operation> ordered) {
         return new Ruling(Verdict.FAIL, List.of("not-sequential"), Sentences.who(culprit) + ": " + type.say(culprit)
                 + " is not allowed in any order that keeps every process's own.", type, ordered, culprit);
     }
@@ -136,7 +162,7 @@ public final class Sequential implements Checker {
                 look(row);
                 if (done(row)) return Verdict.PASS;
                 if (!visited.add(rows, row)) continue;
-                if (!budget.take(1)) return Verdict.UNKNOWN;
+                if (!budget.take(1) || !fits(budget, visited)) return Verdict.UNKNOWN;
                 long[] here = Arrays.copyOfRange(rows, row, row + width);
                 note(here);
                 for (int line = lines.size() - 1; line >= 0; line--) {
@@ -144,6 +170,7 @@ public final class Sequential implements Checker {
                     if (o < 0) continue;
                     int state = transitions.next((int) here[0], o);
                     if (state == Transitions.REFUSED || operations.get(o).isPending() && state == here[0]) continue;
+                    if (!fits(budget, visited)) return Verdict.UNKNOWN;
                     int at = depth++ * width;
                     if (at + width > rows.length) rows = Arrays.copyOf(rows, 2 * rows.length);
                     System.arraycopy(here, 0, rows, at, width);
@@ -152,6 +179,10 @@ public final class Sequential implements Checker {
                 }
             }
             return Verdict.FAIL;
+        }
+
+        private boolean fits(Budget budget, Configurations visited) {
+            return budget.holds(visited.bytes() + transitions.bytes() + (long) Long.BYTES * rows.length);
         }
 
         /** All that only look and are right now take effect. */

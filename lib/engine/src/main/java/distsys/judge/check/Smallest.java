@@ -35,13 +35,15 @@ final class Smallest {
     /** Whether an answer may be made of the texts of several operations. */
     private final boolean grows;
     private List<Operation> kept;
+    /** Whether none of those that are kept depends on the value that it finds. */
+    private boolean onlyOverwrites;
     private final List<Operation> perhaps = new ArrayList<>();
     private long work;
 
     private Smallest(List<Operation> failing, DataType type, BiPredicate<List<Operation>, List<Operation>> fails) {
         this.type = type;
         this.fails = fails;
-        this.kept = failing;
+        keep(failing);
         grows = type instanceof KeyValue && failing.stream().anyMatch(o -> o.f().equals("append"));
     }
 
@@ -87,8 +89,13 @@ final class Smallest {
         if (!either.isEmpty() && !stillFails(rest, either)) return false;
         perhaps.clear();
         perhaps.addAll(either);
-        kept = rest;
+        keep(rest);
         return true;
+    }
+
+    private void keep(List<Operation> some) {
+        kept = some;
+        onlyOverwrites = some.stream().noneMatch(o -> o.f().equals("cas") || o.f().equals("append"));
     }
 
     /** An answer must keep an operation that could have brought it, so that a reader sees where it comes from. */
@@ -152,8 +159,8 @@ final class Smallest {
     /** The one value that the operation is about, where the data type treats all values alike; else null. */
     private Object value(Operation o) {
         return switch (type) {
-            case Register _ when kept.stream().noneMatch(k -> k.f().equals("cas")) -> o.f().equals("write") ? o.input() : o.output();
-            case KeyValue _ when kept.stream().noneMatch(k -> k.f().equals("append") || k.f().equals("cas")) -> KeyValue.value(o);
+            case Register _ when onlyOverwrites -> o.f().equals("write") ? o.input() : o.output();
+            case KeyValue _ when onlyOverwrites -> KeyValue.value(o);
             case Queue _, Stack _ -> o.input() != null ? o.input() : o.output();
             default -> null;
         };

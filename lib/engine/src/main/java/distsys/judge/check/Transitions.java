@@ -1,10 +1,12 @@
 package distsys.judge.check;
 
 import distsys.trace.Operation;
+import distsys.trace.records.RecordType;
 import distsys.trace.type.DataType;
 import distsys.trace.type.KeyValue;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +31,7 @@ final class Transitions {
     private long[] keys = new long[1 << 6];
     private int[] results = new int[1 << 6];
     private int known;
+    private long stateBytes;
 
     /** @param betrayed whether what answers betray about the states of others is used */
     Transitions(List<Operation> operations, DataType type, boolean betrayed) {
@@ -107,12 +110,38 @@ final class Transitions {
         Integer known = stateNumbers.putIfAbsent(state, states.size());
         if (known != null) return known;
         states.add(state);
+        stateBytes += 80 + bytes(state, 3);
         return states.size() - 1;
+    }
+
+    /** Roughly what is kept. The estimate depends on the history alone. */
+    long bytes() {
+        return stateBytes + (long) keys.length * (Long.BYTES + Integer.BYTES);
+    }
+
+    /** The elements of a collection come from the history, so only their places count. */
+    private static long bytes(Object state, int levels) {
+        if (levels == 0) return 0;
+        long sum = 0;
+        switch (state) {
+            case String text -> sum = text.length();
+            case List<?> list -> sum = 4L * list.size();
+            case Collection<?> others -> sum = 40L * others.size();
+            case Map<?, ?> map -> {
+                for (Object value : map.values()) sum += 40 + bytes(value, levels - 1);
+            }
+            case Record whole -> {
+                var parts = RecordType.of(whole.getClass());
+                for (int i = 0; i < parts.size(); i++) sum += 8 + bytes(parts.get(whole, i), levels - 1);
+            }
+            case null, default -> { }
+        }
+        return sum;
     }
 
     private int slot(long key) {
         long hash = key * 0x9E3779B97F4A7C15L;
-        int mask = keys.length - 1, slot = (int) (hash >>> 40) & mask;
+        int mask = keys.length - 1, slot = (int) (hash >>> 32) & mask;
         while (keys[slot] != -1 && keys[slot] != key) slot = slot + 1 & mask;
         return slot;
     }

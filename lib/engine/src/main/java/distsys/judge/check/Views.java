@@ -60,6 +60,11 @@ public final class Views implements Checker {
     }
 
     @Override public Ruling check(History history) {
+        return Linearizable.of(type).settles(history) ? passed(Accesses.of(history, type)) : searched(history);
+    }
+
+    /** Without asking first whether the history is linearizable. */
+    Ruling searched(History history) {
         Accesses all = Accesses.of(history, type);
         if (all.fromNowhere != null) return nobodyWroteIt(all.fromNowhere, history, model(), type);
         if (all.size() > MOST) return Ruling.unknown(String.format(Locale.ROOT, "Not known: %,d operations are more than the %,d whose order is kept; "
@@ -73,6 +78,10 @@ public final class Views implements Checker {
             return Ruling.unknown(String.format(Locale.ROOT, "Not known: the check of %,d operations gave up after %,d steps, which are "
                     + "enough for about 3,000; check a shorter history.", all.size(), mostSteps), type);
         }
+        return passed(all);
+    }
+
+    private Ruling passed(Accesses all) {
         return Ruling.pass(String.format(Locale.ROOT, "%s: each of %,d processes has a view of the %,d operations.", causal ? "Causal" : "PRAM", all.sessions.size(), all.size()), type);
     }
 

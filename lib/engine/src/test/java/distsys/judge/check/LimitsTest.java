@@ -3,9 +3,13 @@ package distsys.judge.check;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import distsys.judge.workload.ObjectHistories;
 import distsys.trace.History;
 import distsys.trace.Shortened;
 import distsys.trace.file.HistoryFile;
+import distsys.trace.type.Counter;
+import distsys.trace.type.Register;
+import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +45,7 @@ class LimitsTest {
         for (int i = 0; i < 20_001; i++) {
             text.append("{:process 0, :type :invoke, :f :write, :value %d}\n{:process 0, :type :ok, :f :write, :value %<d}\n".formatted(i));
         }
+        text.append("{:process 1, :type :invoke, :f :read, :value nil}\n{:process 1, :type :ok, :f :read, :value 0}\n");
         History history = HistoryFile.parse("h", text.toString(), null);
         Judgement causal = Models.named("causal", "register", history).check(history);
         assertTrue(causal.why().contains("more than the 20,000") && causal.why().contains("check a shorter history"), causal::why);
@@ -54,11 +59,28 @@ class LimitsTest {
                 {:process 0, :type :invoke, :f :write, :value 1}
                 {:process 0, :type :ok, :f :write, :value 1}
                 {:process 1, :type :invoke, :f :read, :value nil}
-                {:process 1, :type :ok, :f :read, :value 1}
+                {:process 1, :type :ok, :f :read, :value nil}
                 """, null);
         var passed = (Ruling) Models.named("causal", "register", history).check(history);
         String why = Views.causal(passed.type()).budget(0).check(history).why();
         assertTrue(why.contains("2 operations gave up after 0 steps") && why.endsWith("check a shorter history."), why);
+    }
+
+    @Test @DisplayName("when a linearizable history is too long for the search of a weaker model")
+    void strongerModel() {
+        History history = ObjectHistories.withTimeouts(new Register(false), 10, 2_500, 1, 0.02, false);
+        for (String model : List.of("sequential", "causal", "pram")) {
+            assertEquals(Verdict.PASS, Models.named(model, "register", history).verdict(history), model);
+        }
+    }
+
+    @Test @DisplayName("when the states are so wide that the bytes run out first")
+    void bytes() {
+        var recorder = History.recorder();
+        for (int i = 0; i < 3_000; i++) recorder.invoke("" + i, "add", 2L + 2 * i);
+        History history = recorder.invoke("x", "read", null).ok("x", 1L).history();
+        String why = Sequential.of(new Counter()).budget(1_000_000).check(history).why();
+        assertTrue(why.startsWith("Not known: the search gave up at its limit of 200 MB;"), why);
     }
 
     @Test @DisplayName("without cutting a character in two")

@@ -24,6 +24,7 @@ public final class ObjectHistories {
     private final DataType type;
     private final Draws draws;
     private long value;
+    private double timeouts;
 
     private ObjectHistories(DataType type, long seed) {
         this.type = type;
@@ -51,6 +52,17 @@ public final class ObjectHistories {
         return new ObjectHistories(type, seed).run(clients, each, true);
     }
 
+    /**
+     * Either of those, with calls that time out. Half of them take effect, and the client goes on as a new process, as in Jepsen.
+     *
+     * @param share of the calls that time out, from 0 to 1
+     */
+    public static History withTimeouts(DataType type, int clients, int each, long seed, double share, boolean isStale) {
+        var histories = new ObjectHistories(type, seed);
+        histories.timeouts = share;
+        return histories.run(clients, each, isStale);
+    }
+
     private History run(int clients, int each, boolean stale) {
         var plans = new ArrayList<Planned>();
         for (int c = 0; c < clients; c++) {
@@ -65,9 +77,16 @@ public final class ObjectHistories {
         var operations = new ArrayList<Operation>();
         Object state = type.initial();
         Live live = Live.of(type);
+        int[] lives = new int[clients];
         for (Planned p : plans) {
-            String f = f();
+            String f = f(), process = Integer.toString(p.client + clients * lives[p.client]);
             Object input = input(f);
+            if (timeouts > 0 && draws.nextInt(1_000) < 1_000 * timeouts) {
+                if (draws.nextInt(2) == 0) state = type.apply(state, f, input).state();
+                operations.add(Operation.pending(process, f, input, p.called));
+                lives[p.client]++;
+                continue;
+            }
             Object answer;
             if (live != null) {
                 answer = live.apply(f, input);
@@ -78,7 +97,7 @@ public final class ObjectHistories {
             }
             if (answer instanceof Set<?> members) answer = List.copyOf(members);
             Object output = answer == DataType.NOTHING ? input : type instanceof KeyValue ? KeyValue.pair(((List<?>) input).getFirst(), answer) : answer;
-            operations.add(Operation.ok(Integer.toString(p.client), f, input, output, p.called, p.returned));
+            operations.add(Operation.ok(process, f, input, output, p.called, p.returned));
         }
         return History.of(stale ? withStale(operations) : operations);
     }
@@ -98,7 +117,7 @@ public final class ObjectHistories {
     }
 
     private boolean tells(Operation o) {
-        return o.output() != null && !o.output().equals(o.input());
+        return !o.f().equals("cas") && o.output() != null && !o.output().equals(o.input());
     }
 
     private String f() {
