@@ -131,7 +131,8 @@ def main(arguments: list[str]) -> int:
     except Exception as fault:
         clear()
         if isinstance(fault, OSError) and fault.errno in NOT_WRITABLE:
-            progress(f"{NAME}: {fault.filename} cannot be written ({fault.strerror}); make room or give yourself the right, and run this again.")
+            progress(f"{NAME}: {fault.filename or 'a file'} cannot be written ({fault.strerror}); "
+                     "make room or give yourself the right, and run this again.")
             return NO
         where = report(traceback.format_exc())
         progress(f"{NAME}: a fault of ours ({type(fault).__name__}: {str(fault).splitlines()[0] if str(fault) else ''}); "

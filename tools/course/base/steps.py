@@ -48,12 +48,23 @@ def digest(*parts: str | Path | Iterable[Path]) -> str:
     return sha.hexdigest()[:16]
 
 
+@contextmanager
+def writing(file: Path) -> Iterator[None]:
+    """A full disk fails a write, not an open, so the error has no file name until it gets one here."""
+    try:
+        yield
+    except OSError as error:
+        error.filename = error.filename or str(file)
+        raise
+
+
 def write_atomically(file: Path, text: str) -> None:
     """A reader sees the old content or the new one, never half of it."""
     file.parent.mkdir(parents=True, exist_ok=True)
     draft = file.with_name(f".{file.name}.{os.getpid()}")
     try:
-        draft.write_text(text, encoding="utf-8", newline="\n")
+        with writing(file):
+            draft.write_text(text, encoding="utf-8", newline="\n")
         os.replace(draft, file)
     finally:
         draft.unlink(missing_ok=True)

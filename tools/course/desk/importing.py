@@ -12,7 +12,7 @@ from ..base.cli_parser import Parser
 from ..base.failure import WRONG_USE, YES, Failure
 from ..base.paths import DESK, shown
 from ..base.say import counted, result
-from ..base.steps import digest
+from ..base.steps import digest, writing
 from ..content import renamed
 from ..content.notebooks import Cell, Notebook, is_cell, parsed, text
 from . import attempts, desk, moving_in, progress
@@ -160,7 +160,8 @@ def add(files: dict[str, bytes], bases: dict[str, bytes]) -> Iterator[str]:
         if (notes := into_lesson(renamed.place_now(path), content, bases.get(f"{GIVEN.name}/{path}", b""))) is None:
             target = free_name(DESK / path, content)
             target.parent.mkdir(parents=True, exist_ok=True)
-            target.write_bytes(content)
+            with writing(target):
+                target.write_bytes(content)
             if target != DESK / path:
                 yield f"{path} is already there, so the imported one is called {target.name}"
         else:

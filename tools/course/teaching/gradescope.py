@@ -10,6 +10,7 @@ from ..base.cli_parser import Parser
 from ..base.failure import WRONG_USE, YES, Failure
 from ..base.paths import TOOLS
 from ..base.say import counted, result
+from ..base.steps import writing
 from ..install import jdk, library, setup
 
 SCRIPTS = TOOLS / "templates" / "gradescope"
@@ -45,7 +46,7 @@ def write(file: Path, jar: Path, options: list[str]) -> None:
     draft = file.with_name(f".{file.name}.draft")
     try:
         draft.touch(0o600)  # it has the cohort's words
-        with zipfile.ZipFile(draft, "w", strict_timestamps=False) as archive:
+        with writing(file), zipfile.ZipFile(draft, "w", strict_timestamps=False) as archive:
             for name in ("setup.sh", "run_autograder"):
                 entry = zipfile.ZipInfo(name)
                 entry.external_attr = (stat.S_IFREG | 0o755) << 16

@@ -8,6 +8,7 @@ from ..base.cli_parser import Parser
 from ..base.failure import WRONG_USE, YES, Failure
 from ..base.paths import CHECKS, COMMAND, COURSE, EXERCISES, HANDOUT_LIST, LESSONS, NOTEBOOKS, OURS, SOLUTIONS, SYLLABUS
 from ..base.say import counted, progress, result
+from ..base.steps import writing
 from ..base.text_files import read_text
 from ..content import attachments, contents, syllabus
 from ..content.copies import WRITTEN
@@ -85,7 +86,8 @@ def replace(old: list[Path], files: dict[str, bytes], folder: Path) -> None:
                 (folder / parent).rmdir()
     for name, content in ({HANDOUT_LIST: "".join(f"{name}\n" for name in sorted(files)).encode()} | files).items():
         (folder / name).parent.mkdir(parents=True, exist_ok=True)
-        (folder / name).write_bytes(content)
+        with writing(folder / name):
+            (folder / name).write_bytes(content)
 
 
 def main(arguments: list[str]) -> int:

@@ -1,3 +1,4 @@
+import errno
 import tempfile
 import unittest
 from pathlib import Path
@@ -23,6 +24,13 @@ class Steps(unittest.TestCase):
             self.key = key
             ensure([self.step()])
             self.assertEqual(len(self.done), times)
+
+    def test_a_full_disk_names_the_file_and_leaves_it_as_it_was(self) -> None:
+        file = Path(self.enterContext(tempfile.TemporaryDirectory())) / "progress.json"
+        file.write_text("old")
+        with mock.patch.object(Path, "write_text", side_effect=OSError(errno.ENOSPC, "No space")), self.assertRaises(OSError) as caught:
+            steps.write_atomically(file, "new")
+        self.assertEqual((caught.exception.filename, file.read_text()), (str(file), "old"))
 
     def test_an_interrupted_step_runs_again(self) -> None:
         def interrupted() -> None:

@@ -5,6 +5,7 @@ import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,6 +21,10 @@ public final class FieldReader {
 
     private final Map<String, Part> latest = new LinkedHashMap<>();
     private final Map<String, Part> changed = new LinkedHashMap<>();
+    private final Map<String, LongText> longTexts = new HashMap<>();
+
+    /** The same text twice: as its part wrote it, which is quick to compare with the next, and as the trace has it. */
+    private record LongText(Rope written, Rope kept) {}
 
     /** Reads each field of {@code node}, in declared order, superclasses first. A value without a canonical text shows its type. */
     public void fields(Node<?> node) {
@@ -44,8 +49,9 @@ public final class FieldReader {
     public void stored(String key, Object late, Object safe) {
         String name = onDisk(key);
         Part.Stored before = latest.get(name) instanceof Part.Stored s ? s : null;
-        var now = new Part.Stored(late == null ? null : look(before == null ? null : before.late, late),
-                safe == null ? null : look(before == null ? null : before.safe, safe));
+        Part newest = before == null ? null : before.late != null ? before.late : before.safe;
+        var now = new Part.Stored(late == null ? null : look(newest, late),
+                safe == null ? null : look(late == null || before == null ? newest : before.safe, safe));
         note(name, now.isSame(before) ? before : now);
     }
 
@@ -71,8 +77,23 @@ public final class FieldReader {
 
     private void note(String name, Part now) {
         Part before = latest.put(name, now);
-        boolean same = before == now || before != null && before.length == now.length && before.toString().equals(now.toString());
-        if (!same) changed.put(name, now);
+        if (before == now) return;
+        if (now.length >= Rope.LONG) {
+            noteLong(name, now.rope());
+            return;
+        }
+        if (before != null && before.length >= Rope.LONG) longTexts.remove(name);
+        if (before == null || before.length != now.length || !before.toString().equals(now.toString())) changed.put(name, now);
+    }
+
+    private void noteLong(String name, Rope written) {
+        LongText before = longTexts.get(name);
+        Edit edit = before == null ? Edit.of(written.toString()) : Edit.between(before.written, written);
+        boolean isSame = before != null && before.kept.length() == written.length()
+                && edit.pieces().equals(List.of(new Edit.Range(0, written.length())));
+        Rope kept = isSame ? before.kept : edit.applyTo(before == null ? null : before.kept);
+        longTexts.put(name, new LongText(written, kept));
+        if (!isSame) changed.put(name, new Part.Shared(kept, edit));
     }
 
     /** What reads otherwise than at the last call, by name; it cannot be changed. */
@@ -83,11 +104,32 @@ public final class FieldReader {
         return changes;
     }
 
+    static Map<String, String> changes(Map<String, Part> parts) {
+        return new Changes(parts);
+    }
+
     /** How many characters the texts of {@code changes} have together, without writing them. */
     public static long length(Map<String, String> changes) {
         long sum = 0;
         for (var e : changes.entrySet()) sum += e instanceof Change c ? c.part.length : e.getValue().length();
         return sum;
+    }
+
+    /** About how many they take in a file, where a long one is an edit. */
+    static long savedLength(Map<String, String> changes) {
+        long sum = length(changes);
+        for (var e : changes.entrySet()) if (e instanceof Change c && c.part instanceof Part.Shared s) sum -= s.length - s.size;
+        return sum;
+    }
+
+    /** The text of one of the changes, without copying it if it is long. The field must be among them. */
+    public static Rope rope(Map<String, String> changes, String field) {
+        for (var e : changes.entrySet()) if (e.getKey().equals(field)) return rope(e);
+        throw new IllegalArgumentException("the field " + field + " has not changed");
+    }
+
+    static Rope rope(Map.Entry<String, String> change) {
+        return change instanceof Change c ? c.part.rope() : Rope.of(change.getValue());
     }
 
     /** Texts that are written when they are read. */

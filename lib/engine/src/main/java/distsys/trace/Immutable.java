@@ -12,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -33,6 +34,9 @@ public final class Immutable {
 
     /** Of a class: its kind, and of a record the components whose types do not say that they are fixed. */
     private record Look(Kind kind, Field[] open) {}
+
+    /** From so many elements on, {@link #fixedPrefix} saves time. */
+    public static final int MANY = 64;
 
     private static final Field[] NONE = {};
     private static final int MAX_DEPTH = 100;
@@ -61,12 +65,37 @@ public final class Immutable {
         return switch (look.kind) {
             case FIXED -> true;
             case RECORD -> areFixed(look.open, value, levels - 1, deeper);
-            case COLLECTION -> areFixed((Collection<?>) value, levels - 1, deeper);
+            case COLLECTION -> value instanceof List<?> list && list.size() >= MANY
+                    ? fixedPrefix(list.toArray(), levels - 1, deeper) == list.size() : areFixed((Collection<?>) value, levels - 1, deeper);
             case MAP -> areFixed(((Map<?, ?>) value).keySet(), levels - 1, deeper)
                     && areFixed(((Map<?, ?>) value).values(), levels - 1, deeper);
             case OPTIONAL -> is(((Optional<?>) value).orElse(null), levels - 1, deeper);
             case OPEN -> false;
         };
+    }
+
+    /**
+     * How many of these, from the first on, can never change. A log is asked about again after each append, so the answers for the last
+     * few lists are remembered, and only the new elements are examined.
+     *
+     * @param elements at least {@link #MANY}; the array must not be changed afterwards
+     */
+    public static int fixedPrefix(Object[] elements) {
+        var deeper = new ArrayDeque<Object>(0);
+        int fixed = fixedPrefix(elements, MAX_DEPTH, deeper);
+        return deeper.isEmpty() ? fixed : 0;
+    }
+
+    private static int fixedPrefix(Object[] elements, int levels, Queue<Object> deeper) {
+        int known = FixedLists.sharedPrefix(elements), fixed = known;
+        while (fixed < elements.length && is(elements[fixed], levels, deeper)) fixed++;
+        if (fixed > known && deeper.isEmpty()) FixedLists.remember(elements, fixed);
+        return fixed;
+    }
+
+    /** Whether it is made by {@code List.of}, {@code Set.copyOf} or the like. Its elements may still change. */
+    static boolean isFixedCollection(Object value) {
+        return LOOKS.get(value.getClass()).kind == Kind.COLLECTION;
     }
 
     /** Whether no value of this class, nor anything it holds, can ever change: the class says so. */

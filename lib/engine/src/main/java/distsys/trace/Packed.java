@@ -11,7 +11,7 @@ import java.util.zip.Inflater;
 public final class Packed {
 
     /** More than anything that is kept; a word made to fill the memory ends here. */
-    private static final int MAX_BYTES = 256 << 20;
+    static final int MAX_BYTES = 256 << 20;
 
     private Packed() {}
 

@@ -26,7 +26,7 @@ abstract sealed class Part {
     /** How many characters {@link #write} adds. */
     int length;
 
-    abstract void write(StringBuilder out);
+    abstract void write(Rope.Builder out);
 
     /** Whether {@code value} surely reads as it did, found without writing or keeping anything. */
     boolean isStill(Object value) {
@@ -39,9 +39,15 @@ abstract sealed class Part {
     }
 
     @Override public final String toString() {
-        var out = new StringBuilder(length);
+        var out = new Rope.Builder(length);
         write(out);
         return out.toString();
+    }
+
+    Rope rope() {
+        var out = new Rope.Builder(length);
+        write(out);
+        return out.rope();
     }
 
     static Part of(Object value, List<Object> around) {
@@ -90,13 +96,19 @@ abstract sealed class Part {
 
         @Override Part again(Object now, List<Object> around) {
             if (isStill(now)) return this;
+            // A long value that is replaced, as by List.copyOf(log), is likely to be replaced by a similar one again.
+            if (length >= Rope.LONG && now != null && isRow(now)) return Row.of(now, around);
+            if (length >= Rope.LONG && now instanceof Record && !(now instanceof Canon.Abbreviated)
+                    && !Immutable.isLeaf(now.getClass())) {
+                return new Fields(now, around);
+            }
             Part next = of(now, around);
             if (!(next instanceof Whole w) || !w.text.equals(text)) return next;
             if (immutable && w.immutable) value = now;
             return immutable == w.immutable ? this : w;
         }
 
-        @Override void write(StringBuilder out) {
+        @Override void write(Rope.Builder out) {
             out.append(text);
         }
     }
@@ -127,7 +139,7 @@ abstract sealed class Part {
             return k == key && v == value ? this : new Pair(k, v);
         }
 
-        @Override void write(StringBuilder out) {
+        @Override void write(Rope.Builder out) {
             key.write(out);
             out.append(": ");
             value.write(out);
@@ -150,6 +162,11 @@ abstract sealed class Part {
          * them.
          */
         private Object[] elements;
+        /** Of this Row or of an earlier one; null until a long one has been written. */
+        private Rendering rendering;
+
+        /** @param ends where each block ends in the text */
+        private record Rendering(int size, Part[][] blocks, int[] ends, Rope text) {}
 
         private Row(Kind kind) {
             this.kind = kind;
@@ -176,12 +193,13 @@ abstract sealed class Part {
          */
         private Row(Row before, int same, Object value, List<Object> around) {
             kind = before.kind;
+            if (before.length >= Rope.LONG) rendering = before.rendering;
             enter(value, around);
             size = elements(value).size();
             blocks = Arrays.copyOf(before.blocks, (size + BLOCK - 1) / BLOCK);
             length = before.length + 2 * (Math.max(size, 1) - Math.max(before.size, 1));
             for (int i = same; i < before.size; i++) length -= before.at(i).length;
-            if (value instanceof ArrayList<?> list) {
+            if (indexed(value) instanceof List<?> list) {
                 elements = before.elements == null ? new Object[size] : before.elements;
                 if (elements.length < size) elements = Arrays.copyOf(elements, size + size / 2);
                 before.elements = null;
@@ -232,7 +250,7 @@ abstract sealed class Part {
 
         @Override boolean isStill(Object now) {
             if (!isOfKind(now)) return false;
-            if (now instanceof ArrayList<?> list && elements != null) return list.size() == size && same(list) == size;
+            if (elements != null && indexed(now) instanceof List<?> list) return list.size() == size && same(list) == size;
             if (size != elements(now).size()) return false;
             int at = 0;
             for (Object element : elements(now)) if (!at(at++).isStill(element)) return false;
@@ -242,7 +260,7 @@ abstract sealed class Part {
         @Override Part again(Object now, List<Object> around) {
             if (!isOfKind(now)) return Part.of(now, around);
             if (isStill(now)) return this;
-            int same = now instanceof ArrayList<?> list && elements != null ? same(list) : 0;
+            int same = elements != null && indexed(now) instanceof List<?> list ? same(list) : 0;
             Object[] mine = elements;
             var next = new Row(this, same, now, around);
             if (next.size != size || !Arrays.equals(next.blocks, blocks)) return next;
@@ -250,20 +268,53 @@ abstract sealed class Part {
             return this;
         }
 
+        /** The value if it is one of the JDK's lists that are arrays, or else null. */
+        private static List<?> indexed(Object value) {
+            return value instanceof ArrayList || value instanceof List && Immutable.isFixedCollection(value) ? (List<?>) value : null;
+        }
+
         /** How many elements at the beginning are the very same, and cannot change. */
-        private int same(ArrayList<?> list) {
+        private int same(List<?> list) {
             int most = Math.min(size, list.size());
             for (int i = 0; i < most; i++) if (elements[i] == null || elements[i] != list.get(i)) return i;
             return most;
         }
 
-        @Override void write(StringBuilder out) {
+        @Override void write(Rope.Builder out) {
             out.append(kind == Kind.LIST ? '[' : '{');
-            for (int i = 0; i < size; i++) {
+            if (length < Rope.LONG) {
+                for (int block = 0; block < blocks.length; block++) write(block, out);
+            } else {
+                if (rendering == null || rendering.blocks != blocks) rendering = rendered(rendering);
+                out.append(rendering.text, 0, rendering.text.length());
+            }
+            out.append(kind == Kind.LIST ? ']' : '}');
+        }
+
+        private void write(int block, Rope.Builder out) {
+            for (int i = block * BLOCK; i < Math.min(size, (block + 1) * BLOCK); i++) {
                 if (i > 0) out.append(", ");
                 at(i).write(out);
             }
-            out.append(kind == Kind.LIST ? ']' : '}');
+        }
+
+        /** Takes each stretch of blocks that have stayed from the earlier text. */
+        private Rendering rendered(Rendering earlier) {
+            var out = new Rope.Builder(0);
+            int[] ends = new int[blocks.length];
+            // Only full blocks: a row that is cut short keeps its last block as it was.
+            int known = earlier == null ? 0 : Math.min(size, earlier.size) / BLOCK;
+            for (int block = 0; block < blocks.length;) {
+                int first = block, from = first == 0 || first >= known ? 0 : earlier.ends[first - 1], shift = out.length() - from;
+                for (; block < known && blocks[block] == earlier.blocks[block]; block++) ends[block] = earlier.ends[block] + shift;
+                if (block > first) {
+                    out.append(earlier.text, from, earlier.ends[block - 1]);
+                } else {
+                    write(block, out);
+                    ends[block++] = out.length();
+                }
+            }
+            return new Rendering(size, blocks, ends, out.rope());
         }
     }
 
@@ -291,12 +342,12 @@ abstract sealed class Part {
         }
 
         @Override Part again(Object now, List<Object> around) {
-            if (now == null || now.getClass() != type || Immutable.is(now)) return of(now, around);
+            if (now == null || now.getClass() != type || length < Rope.LONG && Immutable.is(now)) return of(now, around);
             var next = new Fields(now, parts, around);
             return Arrays.equals(next.parts, parts) ? this : next;
         }
 
-        @Override void write(StringBuilder out) {
+        @Override void write(Rope.Builder out) {
             List<String> names = Canon.names(type);
             out.append(Canon.name(type));
             for (int i = 0; i < parts.length; i++) {
@@ -317,8 +368,30 @@ abstract sealed class Part {
             length = text.length();
         }
 
-        @Override void write(StringBuilder out) {
+        @Override void write(Rope.Builder out) {
             out.append(text);
+        }
+    }
+
+    /** A long text, which shares most of its characters with the value before it. */
+    static final class Shared extends Part {
+
+        private final Rope text;
+        /** About how many characters it takes in a file. */
+        final int size;
+
+        Shared(Rope text, Edit edit) {
+            this.text = text;
+            length = text.length();
+            size = edit.size();
+        }
+
+        @Override Rope rope() {
+            return text;
+        }
+
+        @Override void write(Rope.Builder out) {
+            out.append(text, 0, length);
         }
     }
 
@@ -339,7 +412,7 @@ abstract sealed class Part {
             return other != null && other.late == late && other.safe == safe;
         }
 
-        @Override void write(StringBuilder out) {
+        @Override void write(Rope.Builder out) {
             if (late == null) {
                 safe.write(out);
                 return;

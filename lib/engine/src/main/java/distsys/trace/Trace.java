@@ -63,7 +63,7 @@ public record Trace(Map<String, String> settings, List<NodeId> nodes, List<Event
     /** The same for the event at {@code position} in {@link #events}, with what it changed. */
     public long characters(int position) {
         Event e = events.get(position);
-        return 40 + e.payload().length() + FieldReader.length(changes.getOrDefault(e.seq(), Map.of()));
+        return 40 + e.payload().length() + FieldReader.savedLength(changes.getOrDefault(e.seq(), Map.of()));
     }
 
     /** Whether times are steps here. */
@@ -86,6 +86,9 @@ public record Trace(Map<String, String> settings, List<NodeId> nodes, List<Event
      *   <li>A crash inside a handler says what it prevented: {@code before sync}, or {@code before sending Hello(clock=1) to B}.
      *   <li>{@code disk["key"]} is what the node's disk holds. {@code 2 (not synced; durable 1)} will be 2 or 1 after a crash, and
      *       {@code deleted (not synced; durable 1)} will be nothing or 1.
+     *   <li>A value of 2,000 characters or more may be an edit of the same field's previous value, and the first line then ends in 2.
+     *       In {@code log=~[[0,15012],", 7]"]}, the tilde is followed by JSON: new texts, and ranges of the previous value, in UTF-16
+     *       code units from 0, without their ends.
      *   <li>The header line {@code clock B} gives the time from which it applies, what B's clock showed then, and its drift. Further
      *       periods follow after semicolons. A node without such a line has a clock that shows the true time.
      *   <li>A run with the header line {@code explored} was found by the explorer, which knows the order of events but no times. Each
@@ -109,7 +112,7 @@ public record Trace(Map<String, String> settings, List<NodeId> nodes, List<Event
         if (start.startsWith("\uFEFF")) start = start.substring(1);      // the mark that some editors put before UTF-8
         if (start.startsWith("{")) return TraceJson.read(start);
         if (TraceShiViz.isOne(start)) return TraceShiViz.read(start);
-        if (!start.startsWith(TraceText.FIRST) && TracePacked.isIn(start)) return TracePacked.read(start);
+        if (!start.startsWith(TraceText.MARK) && TracePacked.isIn(start)) return TracePacked.read(start);
         return TraceText.read(start);
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import distsys.model.NodeId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -11,9 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The JSON form of a trace: the fields of {@link Trace} and {@link Event} by name; nodes by name, times in whole nanoseconds. */
+/**
+ * The JSON form of a trace: the fields of {@link Trace} and {@link Event} by name; nodes by name, times in whole nanoseconds. A long
+ * value may be an array instead of a string: an edit, as {@link Trace#toText} describes it.
+ */
 public final class TraceJson {
 
+    private static final String FORMAT = "distsys trace ";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private TraceJson() {}
@@ -21,7 +26,8 @@ public final class TraceJson {
     /** The trace as one JSON object. */
     public static String write(Trace t) {
         ObjectNode root = JSON.createObjectNode();
-        root.put("format", "distsys trace 1");
+        root.putNull("format");
+        var edits = new Edits();
         put(root.putObject("settings"), t.settings());
         t.nodes().forEach(n -> root.withArray("nodes").add(safe(n.name())));
         t.clocks().forEach((node, stretches) -> {
@@ -38,9 +44,14 @@ public final class TraceJson {
             if (e.isMessage()) o.put("from", safe(e.from().name())).put("to", safe(e.to().name()));
             if (!e.payload().isEmpty()) o.put("payload", safe(e.payload()));
             Map<String, String> changed = t.changes().get(e.seq());
-            if (changed != null) put(o.putObject("changes"), changed);
+            if (changed == null) continue;
+            ObjectNode fields = o.putObject("changes");
+            edits.write(e.node(), changed).forEach((name, edit) -> {
+                if (edit.whole() != null) fields.put(safe(name), safe(edit.whole()));
+                else fields.putRawValue(safe(name), new RawValue(edit.json()));
+            });
         }
-        return root.toString();
+        return root.put("format", FORMAT + edits.version()).toString();
     }
 
     /** As it is, or, where half a pair of surrogates would not survive in a file, in quotes behind a tilde as in the text form. */
@@ -62,17 +73,18 @@ public final class TraceJson {
             throw new IllegalArgumentException("the trace is not JSON: line " + where.getLineNr() + ", column " + where.getColumnNr()
                     + ": " + e.getOriginalMessage(), e);
         }
-        if (!root.path("format").asText().equals("distsys trace 1")) {
+        if (!List.of(FORMAT + 1, FORMAT + 2).contains(root.path("format").asText())) {
             throw new IllegalArgumentException("this JSON is not a trace: it lacks \"format\": \"distsys trace 1\"");
         }
         var nodes = new LinkedHashMap<String, NodeId>();
         root.path("nodes").forEach(n -> nodes.put(n.asText(), new NodeId(nodes.size(), TraceText.plain(n.asText()))));
         var events = new ArrayList<Event>();
         var changes = new TreeMap<Long, Map<String, String>>();
+        var edits = new Edits();
         for (JsonNode o : root.path("events")) {
             events.add(new Event(o.path("seq").asLong(), o.path("time").asLong(), node(o, "node", nodes), Kind.ofWord(o.path("kind").asText()),
                     o.path("cause").asLong(Event.NONE), node(o, "from", nodes), node(o, "to", nodes), TraceText.plain(o.path("payload").asText(""))));
-            if (o.has("changes")) changes.put(events.getLast().seq(), strings(o.path("changes")));
+            if (o.has("changes")) changes.put(events.getLast().seq(), edits.read(events.getLast().node(), fields(o.path("changes"))));
         }
         var clocks = new TreeMap<NodeId, List<ClockStretch>>();
         root.path("clocks").properties().forEach(p -> {
@@ -86,6 +98,22 @@ public final class TraceJson {
 
     private static void put(ObjectNode object, Map<String, String> strings) {
         strings.forEach((name, value) -> object.put(safe(name), safe(value)));
+    }
+
+    private static Map<String, Edit> fields(JsonNode object) {
+        var map = new LinkedHashMap<String, Edit>();
+        object.properties().forEach(p -> map.put(TraceText.plain(p.getKey()),
+                p.getValue().isArray() ? Edit.read(p.getValue()) : Edit.of(TraceText.plain(p.getValue().asText()))));
+        return map;
+    }
+
+    /** One that stands in the text form. */
+    static Edit edit(String json) {
+        try {
+            return Edit.read(JSON.readTree(json));
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException("an edit is not JSON: " + e.getOriginalMessage(), e);
+        }
     }
 
     private static Map<String, String> strings(JsonNode object) {

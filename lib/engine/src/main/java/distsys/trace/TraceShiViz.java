@@ -22,8 +22,8 @@ public final class TraceShiViz {
     public static String write(Trace t) {
         String network = "network";
         while (named(t, network)) network += "-";
-        var out = new StringBuilder(EXPRESSION).append("\n\n");
-        TraceText.head(out, t);
+        var out = new StringBuilder();
+        var edits = new Edits();
         Causality causality = Causality.of(t);
         var byNumber = new HashMap<Long, Event>();
         var seenByNetwork = new int[t.nodes().size()];
@@ -41,9 +41,10 @@ public final class TraceShiViz {
             int[] vector = atNode ? causality.vector(e) : seenByNetwork;
             for (int i = 0; i < vector.length; i++) if (vector[i] > 0) clock.add(json(t.nodes().get(i)) + ":" + vector[i]);
             if (!atNode) clock.add("\"" + network + "\":" + own);
-            out.append(atNode ? TraceText.name(e.node()) : network).append(' ').append(clock).append(' ').append(TraceText.line(t, e)).append('\n');
+            out.append(atNode ? TraceText.name(e.node()) : network).append(' ').append(clock).append(' ');
+            TraceText.line(out, t, e, edits);
         }
-        return out.toString();
+        return EXPRESSION + "\n\n" + TraceText.head(t, edits) + out;
     }
 
     private static boolean named(Trace t, String name) {
@@ -69,7 +70,7 @@ public final class TraceShiViz {
         String[] lines = log.split("\n");
         for (int i = 1; i < lines.length; i++) {
             String line = lines[i].strip();
-            if (line.isEmpty() || line.equals(TraceText.FIRST)) continue;
+            if (line.isEmpty()) continue;
             if (!line.startsWith("# ")) {
                 int end = line.indexOf("} ");
                 if (end < 0) throw new IllegalArgumentException("line " + (i + 1) + " of the log has no vector clock: " + line);

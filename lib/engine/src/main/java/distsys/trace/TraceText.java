@@ -26,27 +26,25 @@ import java.util.regex.Pattern;
  */
 final class TraceText {
 
-    static final String FIRST = "# distsys trace 1";
+    /** The first line, before its version. */
+    static final String MARK = "# distsys trace ";
 
     private static final Set<String> OURS = Set.of("nodes", "digest", "total");
-    private static final String CLOCK = "clock ";
+    private static final String CLOCK = "clock ", EDIT = "~[";
     private static final Pattern PLAIN = Pattern.compile("[\\p{L}\\p{N}_.-]+");
 
     private TraceText() {}
 
     static String write(Trace t) {
         var out = new StringBuilder();
-        head(out, t);
-        for (Event e : t.events()) {
-            line(out, e);
-            fields(out, t, e);
-            out.append('\n');
-        }
-        return out.toString();
+        var edits = new Edits();
+        for (Event e : t.events()) line(out, t, e, edits);
+        return out.insert(0, head(t, edits)).toString();
     }
 
-    static void head(StringBuilder out, Trace t) {
-        out.append(FIRST).append('\n');
+    /** @param edits after all events, since the version depends on them */
+    static String head(Trace t, Edits edits) {
+        var out = new StringBuilder(MARK).append(edits.version()).append('\n');
         t.settings().forEach((name, value) -> {
             boolean odd = OURS.contains(name) || name.startsWith(CLOCK) || name.contains(":") || isOdd(name);
             head(out, odd ? quoted(name) : name, text(value));
@@ -56,6 +54,7 @@ final class TraceText {
         head(out, "total", Long.toString(t.total()));
         t.clocks().forEach((node, stretches) -> head(out, CLOCK + name(node), String.join("; ", stretches.stream()
                 .map(s -> Times.exactMillis(s.since()) + " " + Times.exactMillis(s.shows()) + " " + s.drift()).toList())));
+        return out.toString();
     }
 
     private static void head(StringBuilder out, String name, String value) {
@@ -71,17 +70,15 @@ final class TraceText {
         if (!e.payload().isEmpty()) out.append(' ').append(text(e.payload()));
     }
 
-    private static void fields(StringBuilder out, Trace t, Event e) {
-        t.changes().getOrDefault(e.seq(), Map.of()).forEach((field, value) -> out.append(" | ")
-                .append(field.contains("=") || isOdd(field) ? quoted(field) : field).append('=').append(value.isEmpty() ? "" : text(value)));
-    }
-
-    /** An event with its fields. */
-    static String line(Trace t, Event e) {
-        var out = new StringBuilder();
+    /** An event with its fields, and the end of the line. Call it for each event in turn. */
+    static void line(StringBuilder out, Trace t, Event e, Edits edits) {
         line(out, e);
-        fields(out, t, e);
-        return out.toString();
+        edits.write(e.node(), t.changes().getOrDefault(e.seq(), Map.of())).forEach((field, edit) -> {
+            String value = edit.whole();
+            out.append(" | ").append(field.contains("=") || isOdd(field) ? quoted(field) : field).append('=')
+                    .append(value == null ? "~" + edit.json() : value.isEmpty() ? "" : value.startsWith(EDIT) ? quoted(value) : text(value));
+        });
+        out.append('\n');
     }
 
     private static String text(String s) {
@@ -136,12 +133,19 @@ final class TraceText {
 
     static Trace read(String text) {
         String[] lines = text.strip().split("\n");
-        if (!lines[0].strip().equals(FIRST)) {
-            throw new IllegalArgumentException("this is not a trace: its first line is not \"" + FIRST + "\"");
+        if (lines[0].startsWith(MARK) && !isFirst(lines[0].strip())) {
+            throw new IllegalArgumentException("this trace is in a newer format; update the course to open it");
+        }
+        if (!isFirst(lines[0].strip())) {
+            throw new IllegalArgumentException("this is not a trace: its first line is not \"" + MARK + "1\"");
         }
         var reader = new Reader();
-        for (int i = 1; i < lines.length; i++) reader.line(lines[i].strip(), i + 1);
+        for (int i = 0; i < lines.length; i++) reader.line(lines[i].strip(), i + 1);
         return reader.trace();
+    }
+
+    private static boolean isFirst(String line) {
+        return line.equals(MARK + 1) || line.equals(MARK + 2);
     }
 
     /** Takes a trace line by line. */
@@ -152,11 +156,14 @@ final class TraceText {
         private final List<Event> events = new ArrayList<>();
         private final Map<Long, Map<String, String>> changes = new TreeMap<>();
         private final Map<NodeId, List<ClockStretch>> clocks = new TreeMap<>();
+        private final Edits edits = new Edits();
         private String digest, total;
+        private boolean hasEdits;
 
         void line(String line, int number) {
             try {
-                if (line.startsWith("# ")) head(line.substring(2));
+                if (isFirst(line)) hasEdits = line.endsWith("2");
+                else if (line.startsWith("# ")) head(line.substring(2));
                 else if (!line.isEmpty()) event(line);
             } catch (RuntimeException wrong) {
                 throw new IllegalArgumentException("line " + number + " of the trace cannot be read (" + wrong.getMessage() + "): " + line, wrong);
@@ -211,13 +218,15 @@ final class TraceText {
             events.add(new Event(seq, nanos(columns[1]), columns[2].equals("-") ? null : node(columns[2]), Kind.ofWord(columns[3]),
                     columns[4].equals("-") ? Event.NONE : Long.parseLong(columns[4]), from, to, columns.length > 6 ? plain(columns[6]) : ""));
             if (parts.length == 1) return;
-            var fields = new LinkedHashMap<String, String>();
+            var fields = new LinkedHashMap<String, Edit>();
             for (int i = 1; i < parts.length; i++) {
                 int equals = parts[i].startsWith("~\"") ? closing(parts[i]) + 1 : parts[i].indexOf('=');
                 if (equals < 0 || equals >= parts[i].length()) throw new IllegalArgumentException("a field has the form name=value");
-                fields.put(plain(parts[i].substring(0, equals)), plain(parts[i].substring(equals + 1)));
+                String value = parts[i].substring(equals + 1);
+                fields.put(plain(parts[i].substring(0, equals)),
+                        hasEdits && value.startsWith(EDIT) ? TraceJson.edit(value.substring(1)) : Edit.of(plain(value)));
             }
-            changes.put(seq, fields);
+            changes.put(seq, edits.read(events.getLast().node(), fields));
         }
 
         private NodeId node(String name) {

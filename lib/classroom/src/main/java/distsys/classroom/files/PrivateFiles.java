@@ -6,6 +6,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
@@ -33,10 +34,24 @@ public final class PrivateFiles {
         Path draft = folder.resolve("." + UUID.randomUUID());
         try {
             Files.createFile(draft, PosixFilePermissions.asFileAttribute(FILE));
-            Files.write(draft, content);
+            write(draft, content, file);
             Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(draft);
+        }
+    }
+
+    /** Adds to a file, whose earlier content even a full disk then leaves alone. */
+    public static void append(Path file, String text) throws IOException {
+        write(file, text.getBytes(StandardCharsets.UTF_8), file);
+    }
+
+    /** The JDK names the file if it cannot be opened, but not if the disk is full. */
+    private static void write(Path file, byte[] content, Path name) throws IOException {
+        try {
+            Files.write(file, content, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        } catch (IOException failed) {
+            throw (IOException) new FileSystemException(name.toString()).initCause(failed);
         }
     }
 
@@ -61,13 +76,14 @@ public final class PrivateFiles {
         }
         if (!isShared) restrict(folder);
         Path ignore = folder.resolve(IGNORE);
-        List<String> lines = Files.exists(ignore)
-                ? Files.readAllLines(ignore, StandardCharsets.ISO_8859_1) : List.of();
+        String old = Files.exists(ignore)
+                ? Files.readString(ignore, StandardCharsets.ISO_8859_1) : "";
+        List<String> lines = old.lines().toList();
         List<String> missing = (isShared ? ours.stream().map(name -> "/" + name) : Stream.of("*"))
                 .filter(line -> !lines.contains(line)).toList();
         if (missing.isEmpty() || lines.contains("*")) return;
-        Files.write(ignore, Stream.concat(lines.stream(), missing.stream()).toList(),
-                StandardCharsets.ISO_8859_1);
+        append(ignore, (old.isEmpty() || old.endsWith("\n") ? "" : "\n")
+                + String.join("\n", missing) + "\n");
     }
 
     private static void restrict(Path path) throws IOException {

@@ -72,10 +72,7 @@ final class ResultsFolder implements AutoCloseable {
         written.add(name);
         current.add(entry);
         if (!entry.equals(old) && old != null && !ours.contains(old)) keepCopy(name);
-        if (ours.add(entry)) {
-            Files.writeString(journal, "\n" + entry, StandardOpenOption.CREATE,
-                    StandardOpenOption.APPEND);
-        }
+        if (ours.add(entry)) PrivateFiles.append(journal, "\n" + entry);
         if (entry.equals(old)) return;
         PrivateFiles.write(file, content);
     }

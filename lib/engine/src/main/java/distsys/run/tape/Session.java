@@ -1,9 +1,11 @@
 package distsys.run.tape;
 
 import distsys.model.Steps;
+import distsys.trace.Edits;
 import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
+import java.util.Map;
 import java.util.Map;
 import java.util.Objects;
 
@@ -114,11 +116,15 @@ final class Session {
     synchronized void offer(Tape tape, Trace trace) {
         if (!isSearching() || !Objects.equals(trace.digest(), shown.digest())) return;
         String abridged = shown.settings().get(ABRIDGED);
+        Edits ours = new Edits(), theirs = new Edits();
         for (Event event : shown.events()) {
             if (abridged != null && abridged.equals(event.type())) continue;
             if (!trace.has(event.seq()) || !isSame(event, trace.event(event.seq()))) return;
             boolean haveFields = abridged == null && !shown.changes().isEmpty() && !trace.changes().isEmpty();
-            if (haveFields && !Objects.equals(shown.changes().get(event.seq()), trace.changes().get(event.seq()))) return;
+            if (haveFields && !ours.agrees(event.node(), shown.changes().getOrDefault(event.seq(), Map.of()), theirs,
+                    trace.changes().getOrDefault(event.seq(), Map.of()))) {
+                return;
+            }
         }
         found = tape;
     }

@@ -4,6 +4,7 @@ import distsys.model.NodeId;
 import distsys.run.Use;
 import distsys.see.text.Value;
 import distsys.trace.Event;
+import distsys.trace.FieldReader;
 import distsys.trace.Kind;
 import distsys.trace.Plural;
 import distsys.trace.Trace;
@@ -57,7 +58,7 @@ public final class Requests {
 
     /** The elements of a collection, at each node that has this field. */
     public Map<NodeId, List<Request>> ofField(String field) {
-        if (trace.characters(MOST_CHARACTERS) > MOST_CHARACTERS) {
+        if (trace.changes().values().stream().mapToLong(FieldReader::length).sum() > MOST_CHARACTERS) {
             throw new IllegalArgumentException("queues are read from traces of up to 50 million characters; end the run earlier");
         }
         var known = new TreeSet<String>();

@@ -4,6 +4,7 @@ import distsys.see.canvas.Icon;
 import distsys.see.canvas.Tone;
 import distsys.see.cast.Bubble;
 import distsys.see.cast.Casting;
+import distsys.trace.Plural;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -136,11 +137,22 @@ public final class LaneChart {
     /** Small print below the axis. */
     public final List<String> notices = new ArrayList<>();
 
+    /** With more, the picture no longer fits into a notebook's output. */
+    private static final int MOST_LANES = 300;
+
     private final Map<List<Integer>, LanePicture> pictures = new HashMap<>();
     private final boolean isTerse;
 
-    /** @param isTerse whether neighbours of one kind share a label */
+    /**
+     * @param isTerse whether neighbours of one kind share a label
+     * @throws IllegalArgumentException if there are more than 300 lanes
+     */
     public LaneChart(List<String> names, Casting casting, boolean isTerse) {
+        if (names.size() > MOST_LANES) {
+            throw new IllegalArgumentException("A diagram has room for " + MOST_LANES
+                    + " lanes, and this one needs " + Plural.number(names.size())
+                    + "; choose some with rows(…), or draw all nodes with population(…).");
+        }
         for (String name : names) {
             Tone tone = casting.leads(name) ? Tone.LEAD : casting.tone(name);
             lanes.add(new Lane(name, casting.body(name), tone));

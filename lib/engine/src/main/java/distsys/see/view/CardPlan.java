@@ -9,7 +9,9 @@ import distsys.see.text.Words;
 import distsys.see.view.Description.LogStrip;
 import distsys.see.view.Description.Row;
 import distsys.trace.Event;
+import distsys.trace.FieldReader;
 import distsys.trace.Kind;
+import distsys.trace.Rope;
 import distsys.trace.Trace;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,7 +40,7 @@ final class CardPlan {
     /** The writes of one field at the nodes of a class. */
     private static final class History {
         final List<Map<String, String>> writes = new ArrayList<>();
-        final Map<NodeId, String> latest = new HashMap<>();
+        final Map<NodeId, Rope> latest = new HashMap<>();
         /** A list that loses its head is a queue, not a log. */
         boolean changes, losesHead;
         List<Value> samples;
@@ -67,7 +69,10 @@ final class CardPlan {
             for (String field : changed.keySet()) {
                 History history = plans.get(e.node()).fields.computeIfAbsent(field, _ -> new History());
                 history.writes.add(changed);
-                if (!history.losesHead) history.losesHead = isTail(changed.get(field), history.latest.put(e.node(), changed.get(field)));
+                if (!history.losesHead) {
+                    Rope now = FieldReader.rope(changed, field), before = history.latest.put(e.node(), now);
+                    history.losesHead = before != null && isTail(now, before);
+                }
                 history.changes |= e.kind() == Kind.DELIVER || e.kind() == Kind.FIRE;
             }
         }
@@ -145,9 +150,10 @@ final class CardPlan {
     }
 
     /** Whether one list is what remains of the other after its first entries have been taken. */
-    private static boolean isTail(String now, String before) {
-        return before != null && now.length() > 2 && now.length() < before.length() && now.startsWith("[")
-                && before.endsWith(" " + now.substring(1)) && !before.startsWith(now.substring(0, now.length() - 1));
+    private static boolean isTail(Rope now, Rope before) {
+        int taken = before.length() - now.length(), rest = now.length() - 1;
+        return rest > 1 && taken > 0 && now.charAt(0) == '[' && before.charAt(taken) == ' '
+                && now.common(1, before, taken + 1) == rest && now.common(0, before, 0) < rest;
     }
 
     /** Whether it is a list that starts empty and gets entries that are short enough for a cell. */
@@ -184,7 +190,7 @@ final class CardPlan {
         Value one = samples(field).stream().filter(value -> !value.name().isEmpty()).findFirst().orElse(null);
         if (one == null || one.parts().stream().anyMatch(part -> part.name().isEmpty())) return List.of();
         String opening = one.name() + "(";
-        boolean isUniform = fields.get(field).writes.stream().map(write -> write.get(field))
+        boolean isUniform = fields.get(field).writes.stream().map(write -> FieldReader.rope(write, field).substring(0, opening.length() + 4))
                 .allMatch(text -> text.equals("null") || text.startsWith(opening));
         return isUniform ? one.parts().stream().map(Value.Part::name).toList() : List.of();
     }

@@ -9,6 +9,8 @@ import distsys.see.text.Json;
 import distsys.see.text.Json.Index;
 import distsys.see.text.Words;
 import distsys.trace.Event;
+import distsys.trace.FieldReader;
+import distsys.trace.Rope;
 import distsys.trace.Kind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -157,7 +159,8 @@ final class Code {
         step = 0;
         for (var entry : writes.entrySet()) {
             Write write = entry.getKey();
-            rows.add(List.of(write.step() - step, name(write.node()), texts.of(write.field()), value(entry.getValue().get(write.field()))));
+            rows.add(List.of(write.step() - step, name(write.node()), texts.of(write.field()),
+                    value(ends(FieldReader.rope(entry.getValue(), write.field())))));
             step = write.step();
         }
         parts.put("fields", Json.columns(rows));
@@ -165,6 +168,12 @@ final class Code {
 
     private int name(NodeId node) {
         return texts.of(node == null ? "" : node.name());
+    }
+
+    /** More than {@link #value} keeps. */
+    private static String ends(Rope text) {
+        int each = 4 * VALUE_END, length = text.length();
+        return length <= 2 * each ? text.toString() : text.substring(0, each) + text.substring(length - each, length);
     }
 
     /** A log changes at its end, so a long value loses its middle. */

@@ -1,6 +1,8 @@
 package distsys.see.view;
 
 import distsys.see.text.Value;
+import distsys.trace.FieldReader;
+import distsys.trace.Rope;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -12,13 +14,16 @@ public final class Memory {
 
     private final Map<String, Map<String, String>> lastWrites = new HashMap<>();
     private final Map<String, Map<String, String>> firstWrites = new HashMap<>();
-    private final Map<String, Value> values = new HashMap<>();
+    private final Map<String, Value> values = new HashMap<>(), earlier = new HashMap<>();
+    private final Map<String, Integer> notes = new HashMap<>();
 
     public void write(Map<String, String> changed) {
         for (String field : changed.keySet()) {
             firstWrites.putIfAbsent(field, changed);
             lastWrites.put(field, changed);
-            values.remove(field);
+            notes.remove(field);
+            Value old = values.remove(field);
+            if (old != null) earlier.put(field, old);
         }
     }
 
@@ -30,7 +35,21 @@ public final class Memory {
     /** Null if it has no such field. */
     public Value get(String field) {
         Map<String, String> changed = lastWrites.get(field);
-        return changed == null ? null : values.computeIfAbsent(field, _ -> value(changed.get(field)));
+        return changed == null ? null : values.computeIfAbsent(field, _ -> value(field, changed));
+    }
+
+    private Value value(String field, Map<String, String> changed) {
+        Rope text = FieldReader.rope(changed, field);
+        int note = noteIn(field);
+        return Value.of(note < 0 ? text : text.slice(0, note), earlier.get(field));
+    }
+
+    /** Where the note on a value that is not synced begins; -1 if there is none. */
+    private int noteIn(String field) {
+        return !Template.isOnDisk(field) ? -1 : notes.computeIfAbsent(field, _ -> {
+            Rope text = FieldReader.rope(lastWrites.get(field), field);
+            return text.length() > 0 && text.charAt(text.length() - 1) == ')' ? text.indexOf(UNSYNCED) : -1;
+        });
     }
 
     /** What the field held first; null if it has no such field. */
@@ -39,7 +58,7 @@ public final class Memory {
     }
 
     public boolean isUnsynced(String field) {
-        return Template.isOnDisk(field) && lastWrites.containsKey(field) && lastWrites.get(field).get(field).contains(UNSYNCED);
+        return lastWrites.containsKey(field) && noteIn(field) >= 0;
     }
 
     /** The value in the text of a field or of a key on the disk. */

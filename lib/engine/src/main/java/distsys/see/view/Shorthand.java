@@ -16,7 +16,7 @@ final class Shorthand {
     private Shorthand() {}
 
     static boolean isEmpty(Value value) {
-        return value == null || value.text().length() <= 4 && EMPTY.contains(value.text());
+        return value == null || value.length() <= 4 && EMPTY.contains(value.text());
     }
 
     /** An empty string for null and for an empty collection. */

@@ -362,6 +362,13 @@ public final class DeepCopy {
     }
 
     private List<Object> copiesOf(Collection<?> originals) {
+        if (originals.getClass() == ArrayList.class && originals.size() >= Immutable.MANY) {
+            Object[] elements = originals.toArray();
+            int fixed = Immutable.fixedPrefix(elements);
+            Object[] copied = fixed == elements.length ? elements : elements.clone();
+            for (int i = fixed; i < copied.length; i++) copied[i] = copy(copied[i]);
+            return Arrays.asList(copied);
+        }
         var all = new ArrayList<Object>(originals.size());
         for (Object original : originals) all.add(copy(original));
         return all;

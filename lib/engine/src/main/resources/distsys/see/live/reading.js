@@ -12,10 +12,37 @@ function closing(s) {
   return i;
 }
 
+/**
+ * A long value as an edit of the one before (Edit.java). Its text is put together when it is used, since all of them would not fit,
+ * and now and then at once, which keeps the chains short.
+ */
+function edited(previous, pieces) {
+  const size = p => typeof p === "string" ? p.length : p[1] - p[0];
+  const value = {previous, pieces, toString() {
+    let wanted = pieces;
+    for (let from = previous; wanted.some(Array.isArray); from = from.previous) {
+      const source = from.pieces ?? [from];
+      wanted = wanted.flatMap(range => {
+        if (typeof range === "string") return [range];
+        let at = 0;
+        return source.flatMap(p => {
+          const start = Math.max(0, range[0] - at), end = Math.min(size(p), range[1] - at);
+          at += size(p);
+          return start >= end ? [] : [typeof p === "string" ? p.slice(start, end) : [p[0] + start, p[0] + end]];
+        });
+      });
+    }
+    return wanted.join("");
+  }};
+  value.depth = (previous.depth ?? 0) + 1;
+  return value.depth ** 2 < pieces.reduce((sum, p) => sum + size(p), 0) ? value : String(value);
+}
+
 /** A trace as columns: one array for each property, one place for each event. */
 function read(text) {
   const t = {names: [], clocks: {}, explored: false, seq: [], time: [], node: [], kind: [], causeSeq: [], from: [], to: [], what: [], fields: []};
   const index = new Map(), nanos = s => Math.round(parseFloat(s) * 1e6);
+  const hasEdits = text.startsWith("# distsys trace 2"), latest = new Map();
   for (const line of text.split("\n")) {
     if (line.startsWith("# nodes: ")) {
       line.slice(9).split(" ").forEach(n => { index.set(n, t.names.length); t.names.push(plain(n)); });
@@ -36,7 +63,9 @@ function read(text) {
       t.what.push(plain(parts[0].slice(c.join(" ").length + 1)));
       t.fields.push(parts.length === 1 ? null : parts.slice(1).map(p => {
         const equals = p.startsWith('~"') ? closing(p) + 1 : p.indexOf("=");
-        return [plain(p.slice(0, equals)), plain(p.slice(equals + 1))];
+        const key = c[2] + " " + p.slice(0, equals), text = p.slice(equals + 1);
+        latest.set(key, hasEdits && text.startsWith("~[") ? edited(latest.get(key), JSON.parse(text.slice(1))) : plain(text));
+        return [plain(p.slice(0, equals)), latest.get(key)];
       }));
     }
   }
