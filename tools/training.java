@@ -43,6 +43,19 @@ chart("training").subtitle("seed 7").x("x (s)").y("y (messages)").line("line", n
 cluster(3, Chatter::new).seeds(1, 20).measure("sent", r -> r.sent()).histogram("sent")
 
 // %%
+run.view()
+
+// %%
+run.timeline().states("count")
+
+// %%
+explore(2, Chatter::new).timeouts(3).always("few", state -> state.nodes().stream().allMatch(node -> node.count < 3))
+
+// %%
+check(History.recorder().invoke("Ann", "write", 1L).ok("Ann", 1L).invoke("Bob", "read", null).ok("Bob", 2L).history(),
+        linearizable(register()))
+
+// %%
 class Guess {}
 grade("15-lamport-clock", Guess.class)
 

@@ -74,7 +74,7 @@
             <manifest>
               <!-- The library's jar is the kernel's launcher: its manifest fixes the class path and its order. -->
               <addClasspath>true</addClasspath><classpathPrefix>lib/</classpathPrefix>
-              <mainClass>org.dflib.jjava.distro.JJava</mainClass>
+              <mainClass>distsys.kernel.Main</mainClass>
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
             <manifestEntries>

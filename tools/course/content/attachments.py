@@ -4,6 +4,7 @@ They are copied beside each copy of the notebook, so the same relative link work
 """
 
 import os
+import re
 import shutil
 from collections.abc import Iterable, Iterator
 from pathlib import Path
@@ -39,9 +40,11 @@ def is_attachment(path: Path) -> bool:
 
 def beside(notebook: Path) -> list[Path]:
     """The attachments of a built notebook, relative to its folder."""
-    if all(entry.suffix == ".ipynb" for entry in notebook.parent.glob("*")):
-        return []  # saves parsing it
-    return [path for path in targets(prose_in(notebook)) if is_attachment(path) and (notebook.parent / path).is_file()]
+    # Parsing Markdown is slow. However a link escapes a file's name, it has the name's longest run of letters and digits.
+    files = [entry for entry in notebook.parent.rglob("*") if entry.suffix != ".ipynb" and entry.is_file()]
+    words = {max(re.findall("[a-z0-9]+", entry.stem.lower()), key=len, default="") for entry in files}
+    prose = [piece for piece in prose_in(notebook) if any(word in unquote(piece).lower() for word in words)] if words else []
+    return [path for path in targets(prose) if is_attachment(path) and (notebook.parent / path).is_file()]
 
 
 def differs(source: Path, target: Path) -> bool:

@@ -16,12 +16,13 @@ from ..base.failure import Failure
 from ..base.paths import TOOLS, shown
 from ..base.process import logged, without_java_options
 from ..base.say import progress
-from ..base.steps import Step, digest, forget, write_atomically
+from ..base.steps import Step, digest, due, forget, write_atomically
 from . import environment, jdk, jupyter_settings, library, user_kernel
 
 NAME = "distsys"
 DISPLAY_NAME = "Java 25 (distsys)"
 PLACEHOLDER = "not-built-yet.jar"
+CACHE_FILE = "kernel.aot"
 TRAINING = TOOLS / "training.java"
 FLAGS = (
     "-XX:+UseSerialGC",  # least memory; cells are single-threaded anyway
@@ -102,7 +103,7 @@ def copy_jars(home: Path) -> Path:
 def train() -> None:
     """Records a session with tools/training.java, makes the AOT cache from it, and lets kernels start with that from now on."""
     java, jar = jdk.find().java, installed_jar()
-    recording, cache = jar.with_name("kernel.aotconf"), jar.with_name("kernel.aot")
+    recording, cache = jar.with_name("kernel.aotconf"), jar.with_name(CACHE_FILE)
     write_specification(java, jar, FLAGS)
     for unfinished in (recording, cache):
         unfinished.unlink(missing_ok=True)
@@ -167,6 +168,14 @@ def installed_jar() -> Path:
     """The jar that the installed kernel launches; an OSError or ValueError if there is none."""
     arguments = json.loads(specification_file().read_text())["argv"]
     return Path(arguments[arguments.index("-jar") + 1])
+
+
+def program(main_class: str, *options: str) -> list[str]:
+    """The command for one of the library's programs. It runs as a cell does, and uses the kernel's start-up cache if that is current."""
+    jar, cache = library.JAR, []
+    if not due(CACHE) and (trained := installed_jar().with_name(CACHE_FILE)).exists():
+        jar, cache = installed_jar(), [f"-XX:AOTCache={trained}"]
+    return [str(jdk.find().java), *FLAGS, *cache, *options, f"-Ddistsys.main={main_class}", "-jar", str(jar)]
 
 
 def is_pending() -> bool:

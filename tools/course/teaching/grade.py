@@ -113,13 +113,13 @@ def main(arguments: list[str]) -> int:
     if not single and (options.hint or options.solution):
         raise Failure(f"grade: --hint and --solution are for one answer, and {place} is a folder of submissions.", WRONG_USE)
     setup.library_only()
-    java = [str(jdk.find().java), "-cp", str(library.JAR)]
     if not single:
+        java = [str(jdk.find().java), "-cp", str(library.JAR)]
         request = [*for_a_class(options.parallel or 2), "distsys.classroom.GradeCommand", json.dumps(given)]
         return subprocess.run([*java, *request], env=without_java_options()).returncode
     words = [options.place, *(word for name in options.exercise for word in ("--exercise", name)),
              *(f"--{name}" for name in ("json", "hint", "solution") if name in given)]
-    return subprocess.run([*java, *kernel.FLAGS, f"-javaagent:{library.JAR}", *desk(), "distsys.judge.submissions.CheckFile", *words],
+    return subprocess.run([*kernel.program("distsys.judge.submissions.CheckFile", *desk()), *words],
                           env=without_java_options() | kernel.ENVIRONMENT | {"DISTSYS_SOLUTIONS": str(SOLUTIONS)}).returncode
 
 

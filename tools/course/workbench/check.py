@@ -7,7 +7,7 @@ import subprocess
 from ..base import locales
 from ..base.cli_parser import Parser
 from ..base.process import without_java_options
-from ..install import jdk, library, setup
+from ..install import kernel, setup
 
 
 def parser() -> argparse.ArgumentParser:
@@ -21,10 +21,11 @@ def parser() -> argparse.ArgumentParser:
     parser.add_argument("--data", default="", help="register, cas-register, kv, queue, stack, set, counter, …; without it recognised by the functions called")
     parser.add_argument("--format", default="", help="edn, json, etcd or kv; without it recognised by how the file begins")
     parser.add_argument("--json", action="store_true", help="nothing on stderr but what is wrong with a file")
-    parser.epilog = ("Limits: causal and pram can judge about 3,000 operations. sequential searches 2,000,000 states, which is about "
-                     "10,000 operations of five clients. Beyond that the verdict is unknown. linearizable and the models of transactions "
-                     "judge 100,000 operations in seconds. They too may give up when some fifty clients are active at the same time, "
-                     "either with cas or with rw-register transactions that do not take effect in the order in which they complete.")
+    parser.epilog = ("Limits: linearizable and the models of transactions judge 100,000 operations in seconds. They may give up when "
+                     "some fifty calls are open at once, counting those that timed out, either with cas or with rw-register "
+                     "transactions that do not take effect in the order in which they complete. A linearizable history passes "
+                     "sequential, causal and pram at once. Of others, causal and pram can judge about 3,000 operations, and "
+                     "sequential searches 2,000,000 states or 200 MB. Beyond that the verdict is unknown, on every machine.")
     return parser
 
 
@@ -32,7 +33,6 @@ def main(arguments: list[str]) -> int:
     options = vars(parser().parse_args(arguments))
     files = options.pop("files")
     setup.library_only()
-    command = [jdk.find().java, "-XX:MaxRAMPercentage=60", "-XX:+UseParallelGC", "-cp", str(library.JAR),
-               "distsys.judge.histories.CheckFiles", json.dumps(options), *files]
+    command = [*kernel.program("distsys.judge.histories.CheckFiles", "-XX:MaxRAMPercentage=60"), json.dumps(options), *files]
     # UTF-8 is for the names of files.
     return subprocess.run(command, env=without_java_options() | {"LC_ALL": locales.fallback()}).returncode

@@ -54,9 +54,10 @@ public final class MapReduceFigures {
 
     /** The paper's sort on 60 of the library's workers, nodes 2 to 61. Node 30 is slow. */
     public static Cluster<Node<?>> sorters(boolean hasBackups, int slowdown) {
+        List<Split> input = Sort.input(SORT_MAPS);
         var cluster = cluster(1, () -> new Master(hasBackups))
                 .with(1, () -> new UserProgram(SORT_MAPS, SORT_REDUCES)).machine(Machine.PLAIN)
-                .with(60, () -> new Worker<>(new Sort(), Sort.input(SORT_MAPS)))
+                .with(60, () -> new Worker<>(new Sort(), input))
                 .machine(Sort.MACHINE).fifo()
                 .fault(new Fault.Straggler(ms(0), null, 30, slowdown));
         // All have joined after a minute.

@@ -21,7 +21,7 @@ public final class Agent {
      */
     public static void agentmain(String options, Instrumentation instrumentation) {
         instrumentation.addTransformer(new Instrumenter());
-        if ("no-kernel".equals(options)) return;
+        if ("no-kernel".equals(options) || System.getProperty(Main.PROGRAM) != null) return;
         var hooks = new KernelHooks();
         instrumentation.addTransformer(hooks, true);
         for (String name : KernelHooks.HOOKED.keySet()) {

@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -235,12 +236,13 @@ public final class Canon {
     private void map(Map<?, ?> map, int depth) {
         out.append('{');
         boolean first = true;
-        for (Object key : map instanceof SortedMap<?, ?> ? map.keySet() : ordered(map.keySet())) {
+        Iterator<?> values = map instanceof SortedMap<?, ?> ? map.values().iterator() : null;
+        for (Object key : values != null ? map.keySet() : ordered(map.keySet())) {
             if (!first) out.append(", ");
             first = false;
             put(key, depth + 1);
             out.append(": ");
-            put(map.get(key), depth + 1);
+            put(values != null ? values.next() : map.get(key), depth + 1);
         }
         out.append('}');
     }

@@ -199,6 +199,7 @@ final class Appends {
     }
 
     final Trace trace;
+    private List<Event> deliveries;
     final List<Attempt> attempts = new ArrayList<>();
     final List<Wrote> writes;
     /** Nothing happens after this time. */
@@ -415,9 +416,14 @@ final class Appends {
         return end;
     }
 
+    private List<Event> deliveries() {
+        if (deliveries == null) deliveries = trace.ofKind(Kind.DELIVER);
+        return deliveries;
+    }
+
     /** When the primary received this attempt; at the end if it has not. */
     Duration came(Attempt attempt) {
-        for (Event e : trace.ofKind(Kind.DELIVER)) {
+        for (Event e : deliveries()) {
             boolean asked = attempt.client.equals(e.from()) && attempt.primary.equals(e.node()) && e.type().equals("Append");
             if (asked && trace.event(e.cause()).time() == attempt.at.toNanos()) return Duration.ofNanos(e.time());
         }
@@ -433,7 +439,7 @@ final class Appends {
 
     /** When this answer was sent. */
     Duration sent(Attempt attempt, Answer answer) {
-        for (Event e : trace.ofKind(Kind.DELIVER)) {
+        for (Event e : deliveries()) {
             if (e.node().equals(attempt.client) && e.time() == answer.at.toNanos()) return Duration.ofNanos(trace.event(e.cause()).time());
         }
         throw new IllegalStateException("nobody sent " + answer);

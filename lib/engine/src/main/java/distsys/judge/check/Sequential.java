@@ -122,10 +122,9 @@ public final class Sequential implements Checker {
     private static final class Search {
         private final List<Operation> operations;
         private final Transitions transitions;
-        private final DataType type;
+        private final boolean[] looks;
         /** Lines of operations in order. A pending operation has a line of its own, that may begin when {@link #after} has come so far. */
-        private final List<List<Integer>> lines = new ArrayList<>();
-        private final List<int[]> after = new ArrayList<>();
+        private final int[][] lines, after;
         private final int width;
         private long[] rows;
         private int depth, farthest = -1;
@@ -133,10 +132,13 @@ public final class Sequential implements Checker {
 
         Search(List<Operation> operations, DataType type) {
             this.operations = operations;
-            this.type = type;
             transitions = new Transitions(operations, type, false);
+            looks = new boolean[operations.size()];
+            var lines = new ArrayList<List<Integer>>();
+            var after = new ArrayList<int[]>();
             Map<String, Integer> own = new LinkedHashMap<>();
             for (int i = 0; i < operations.size(); i++) {
+                looks[i] = !operations.get(i).isPending() && type.onlyLooks(operations.get(i));
                 Integer line = own.get(operations.get(i).process());
                 if (line == null) {
                     own.put(operations.get(i).process(), line = lines.size());
@@ -150,6 +152,8 @@ public final class Sequential implements Checker {
                     lines.get(line).add(i);
                 }
             }
+            this.lines = lines.stream().map(line -> line.stream().mapToInt(i -> i).toArray()).toArray(int[][]::new);
+            this.after = after.toArray(int[][]::new);
             width = 1 + lines.size();
             rows = new long[64 * width];
         }
@@ -165,7 +169,7 @@ public final class Sequential implements Checker {
                 if (!budget.take(1) || !fits(budget, visited)) return Verdict.UNKNOWN;
                 long[] here = Arrays.copyOfRange(rows, row, row + width);
                 note(here);
-                for (int line = lines.size() - 1; line >= 0; line--) {
+                for (int line = lines.length - 1; line >= 0; line--) {
                     int o = next(here, 0, line);
                     if (o < 0) continue;
                     int state = transitions.next((int) here[0], o);
@@ -189,9 +193,9 @@ public final class Sequential implements Checker {
         private void look(int row) {
             for (boolean more = true; more;) {
                 more = false;
-                for (int line = 0; line < lines.size(); line++) {
+                for (int line = 0; line < lines.length; line++) {
                     int o = next(rows, row, line);
-                    if (o < 0 || operations.get(o).isPending() || !type.onlyLooks(operations.get(o)) || transitions.next((int) rows[row], o) == Transitions.REFUSED) continue;
+                    if (o < 0 || !looks[o] || transitions.next((int) rows[row], o) == Transitions.REFUSED) continue;
                     rows[row + 1 + line]++;
                     more = true;
                 }
@@ -200,14 +204,14 @@ public final class Sequential implements Checker {
 
         private int next(long[] from, int row, int line) {
             int at = (int) from[row + 1 + line];
-            if (at == lines.get(line).size()) return -1;
-            int[] waits = after.get(line);
-            return waits != null && from[row + 1 + waits[0]] < waits[1] ? -1 : lines.get(line).get(at);
+            if (at == lines[line].length) return -1;
+            int[] waits = after[line];
+            return waits != null && from[row + 1 + waits[0]] < waits[1] ? -1 : lines[line][at];
         }
 
         private boolean done(int row) {
-            for (int line = 0; line < lines.size(); line++) {
-                if (after.get(line) == null && rows[row + 1 + line] < lines.get(line).size()) return false;
+            for (int line = 0; line < lines.length; line++) {
+                if (after[line] == null && rows[row + 1 + line] < lines[line].length) return false;
             }
             return true;
         }
@@ -218,7 +222,7 @@ public final class Sequential implements Checker {
             for (int i = 1; i < width; i++) far += (int) here[i];
             if (far <= farthest) return;
             farthest = far;
-            for (int line = 0; line < lines.size(); line++) {
+            for (int line = 0; line < lines.length; line++) {
                 int o = next(here, 0, line);
                 if (o >= 0 && transitions.next((int) here[0], o) == Transitions.REFUSED) stuck = operations.get(o);
             }

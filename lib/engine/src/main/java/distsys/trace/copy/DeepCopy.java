@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -92,6 +93,7 @@ public final class DeepCopy {
         Object copy;
         try {
             if (Immutable.is(value)) return value;
+            if (value.getClass() == TreeMap.class && value instanceof TreeMap<?, ?> map && isFlat(map)) return (T) map.clone();
             copier = new DeepCopy(Map.of());
             copy = copier.copyAll(value);
             Map<Object, JdkViews.Link> tied = JdkViews.tied(copier.views, copier.copies);
@@ -103,6 +105,13 @@ public final class DeepCopy {
         }
         copier.shared.forEach(uncopyable);
         return (T) copy;
+    }
+
+    /** As the directory of a disk's files is, which is copied at every read. */
+    private static boolean isFlat(TreeMap<?, ?> map) {
+        if (map.comparator() != null) return false;
+        for (Map.Entry<?, ?> entry : map.entrySet()) if (!(entry.getKey() instanceof String) || !Immutable.is(entry.getValue())) return false;
+        return true;
     }
 
     private Object copyAll(Object value) {
