@@ -6,6 +6,7 @@ import { plain } from './outputs.js';
 import { keepKernels, progressText } from './record.js';
 import { DESK, Session } from './session.js';
 import { parse } from './snippets.js';
+import { stopwatch } from './stopwatch.js';
 import { PROGRESS } from './storage.js';
 
 /** What these show depends on the learner's progress, so a result that was computed ahead is only a warm-up. */
@@ -198,7 +199,7 @@ export class Runner {
       say('Running…');
       const reminder = this.reminder(target);
       if (reminder) await this.answerNow(reminder);
-      return { error: await this.execute(target, hear, true) };
+      return { error: await this.execute(target, hear, true).finally(stopwatch(say)) };
     }, this.plan(target));
   }
 

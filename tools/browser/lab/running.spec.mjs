@@ -34,6 +34,16 @@ async function runAllAndSave(lab, notebook) {
   expect(readdirSync(join(lab.desk, marker)).filter((name) => !name.startsWith('.')), 'the saved files').toEqual(['all.ipynb']);
 }
 
+test('a long cell says that it is still running, until it ends', async ({ page, lab }) => {
+  const path = `${randomUUID()}/long.ipynb`, cell = notebookCell(page, 0);
+  lab.write(path, notebookOf(['new java.util.concurrent.CountDownLatch(1).await();']));
+  await lab.open(path);
+  await lab.menu('Run', 'Run All Cells');
+  await expect(cell).toHaveAttribute('data-still-running', /^Still running after \d+ s…$/);
+  await lab.menu('Kernel', 'Interrupt Kernel');
+  await expect(cell).not.toHaveAttribute('data-still-running');
+});
+
 test('Run All is saved, and its diagram follows the keyboard and the mouse', async ({ page, lab }) => {
   const collapsed = { ...SMALL.cells[1], metadata: { jupyter: { source_hidden: true } } };
   await runAllAndSave(lab, { ...SMALL, cells: SMALL.cells.with(1, collapsed) });

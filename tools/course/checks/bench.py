@@ -30,7 +30,8 @@ def of_the_library(name: str, rest: list[str]) -> int:
     ensure([compiled_tests.STEP])
     class_path = compiled_tests.class_path(LIBRARY)
     # JMH 1.37 still uses what newer JDKs warn of; the warnings would stand among the rows.
-    return subprocess.run([jdk.find().java, "--sun-misc-unsafe-memory-access=allow", "-cp", class_path, "distsys.bench.Main", name, *rest],
+    return subprocess.run([jdk.find().java, "--sun-misc-unsafe-memory-access=allow", f"-Ddistsys.kernel.flags={' '.join(kernel.FLAGS)}",
+                           "-cp", class_path, "distsys.bench.Main", name, *rest],
                           cwd={"serve": LIBRARY, "porcupine": ROOT}.get(name), env=without_java_options()).returncode
 
 

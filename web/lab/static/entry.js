@@ -91,12 +91,12 @@
     },
     get: async () => {
       const [{ INotebookTracker, NotebookActions }, { connectOutputs }, { supplyScripts }, { offerRemaining }, { hideHelpers },
-        { offerNext }, { openLinkedFolds }, { supportIncidents }, { goOnFromOutputs }, { offerPrinting },
+        { offerNext }, { openLinkedFolds }, { supportIncidents }, { goOnFromOutputs }, { offerPrinting }, { timeLongCells },
         installed, ...ui] = await Promise.all([
         shared('@jupyterlab/notebook'), import(new URL('outputs.js', here)), import(new URL('scripts.js', here)),
         import(new URL('remaining.js', here)), import(new URL('helpers.js', here)),
         import(new URL('route.js', here)), import(new URL('anchors.js', here)), import(new URL('incidents.js', here)),
-        import(new URL('going-on.js', here)), import(new URL('summaries.js', here)),
+        import(new URL('going-on.js', here)), import(new URL('summaries.js', here)), import(new URL('long-cells.js', here)),
         pluginsForInstalledCourse(), shared('@jupyterlab/apputils'), shared('@lumino/widgets')]);
       const plugin = {
         id: `${name}:reading`, autoStart: true, requires: [INotebookTracker],
@@ -113,6 +113,7 @@
           offerPrinting(tracker);
           openLinkedFolds(tracker);
           supportIncidents(tracker);
+          timeLongCells(tracker);
         },
       };
       return () => ({ default: [plugin, ...installed], __esModule: true });
