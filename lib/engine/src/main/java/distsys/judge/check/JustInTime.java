@@ -156,7 +156,7 @@ final class JustInTime {
         while (depth > 0) {
             int row = --depth * width;
             if (!advance(row)) return new Result(Verdict.PASS, null, List.of(), true);
-            int event = (int) (rows[row] >>> 32), state = seen((int) rows[row], event);
+            int event = (int) (rows[row] >>> 32), position = end[events[event] >> 1], state = seen((int) rows[row], position);
             rows[row] = (long) event << 32 | state;
             if (!visited.add(rows, row)) continue;
             long bytes = visited.bytes() + transitions.bytes() + (long) Long.BYTES * rows.length + (long) Integer.BYTES * open.length;
@@ -167,13 +167,18 @@ final class JustInTime {
             long[] here = Arrays.copyOfRange(rows, row, row + width);
             int base = depth;
             stamp++;
-            boolean moves = false;
+            boolean moves = false, hides = false;
             for (int i = openFrom[event], returning = openFrom[event + 1]; i < returning + endlessBy[event]; i++) {
                 int o = i < returning ? open[i] : endless[i - returning];
                 if (has(here, 0, slot[o]) || tried[transitions.call(o)] == stamp) continue;
                 int next = transitions.next(state, o);
-                if (next != Transitions.REFUSED) next = seen(next, event);
+                if (next != Transitions.REFUSED && next != state) next = seen(next, position);
                 if (next == Transitions.REFUSED || pending[o] && next == state) continue;
+                // Open writes whose values nobody will see all do the same.
+                if (transitions.isOpenWrite(o) && mergedFrom != NEVER && outlook != null && outlook.isUnseen(next)) {
+                    if (hides) continue;
+                    hides = true;
+                }
                 tried[transitions.call(o)] = stamp;
                 moves |= next != state;
                 if (!budget.holds(transitions.bytes() + (long) Long.BYTES * rows.length)) return result(Verdict.UNKNOWN);
@@ -195,8 +200,8 @@ final class JustInTime {
     }
 
     /** What stands for the state at a return. */
-    private int seen(int state, int event) {
-        return mergedFrom == NEVER || outlook == null ? state : outlook.seen(state, end[events[event] >> 1]);
+    private int seen(int state, int position) {
+        return mergedFrom == NEVER || outlook == null ? state : outlook.seen(state, position);
     }
 
     /** Goes on to the next return of a call that has not taken effect; false at the end of the history. */

@@ -82,6 +82,10 @@ final class Outlook {
         return until[state] < position ? unseen : state;
     }
 
+    boolean isUnseen(int state) {
+        return state == unseen;
+    }
+
     private int last(Object state) {
         Object value = keyed ? ((Map<?, ?>) state).get(key) : state;
         if (value == null) return Operation.NEVER;

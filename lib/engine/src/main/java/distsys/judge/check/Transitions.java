@@ -4,6 +4,7 @@ import distsys.trace.Operation;
 import distsys.trace.records.RecordType;
 import distsys.trace.type.DataType;
 import distsys.trace.type.KeyValue;
+import distsys.trace.type.Register;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -28,6 +29,11 @@ final class Transitions {
     private final int[] alike, call;
     /** The only state in which an operation can have taken effect; -1 if there may be more. */
     private final int[] only;
+    /**
+     * Calls that timed out stay open, and are tried in every state, so these save remembering each pair. Of a write: the state after
+     * it. Of a cas: the only state that it changes. -1 for other operations.
+     */
+    private final int[] writes, swapsIn;
     private long[] keys = new long[1 << 6];
     private int[] results = new int[1 << 6];
     private int known;
@@ -53,10 +59,31 @@ final class Transitions {
         number(type.initial());                                // is 0
         only = new int[operations.size()];
         Arrays.fill(only, -1);
-        if (betrayed && type instanceof KeyValue && onOneKey(operations)) {
+        writes = only.clone();
+        swapsIn = only.clone();
+        boolean isOneKey = type instanceof KeyValue && onOneKey(operations);
+        if (isOneKey || type instanceof Register) {
+            for (int i = 0; i < only.length; i++) if (operations.get(i).isPending()) foresee(i, operations.get(i));
+        }
+        if (betrayed && isOneKey) {
             String[] found = Trails.found(operations);
             for (int i = 0; i < only.length; i++) if (found[i] != null) only[i] = number(Trails.state(operations.get(i), found[i]));
         }
+    }
+
+    private void foresee(int i, Operation o) {
+        if (o.f().equals("write") || o.f().equals("put")) writes[i] = ask(0, o);
+        if (!o.f().equals("cas")) return;
+        Object from = ((List<?>) (type instanceof KeyValue ? KeyValue.value(o) : o.input())).getFirst();
+        // A key may be absent or hold nil, which are two states.
+        if (from == null) return;
+        Object input = type instanceof KeyValue ? KeyValue.pair(((List<?>) o.input()).getFirst(), from) : from;
+        swapsIn[i] = number(type.apply(type.initial(), "write", input).state());
+    }
+
+    /** Whether this call timed out, and leaves the same state whatever it finds. */
+    boolean isOpenWrite(int operation) {
+        return writes[operation] >= 0;
     }
 
     /** True if some operation can have taken effect in one state only, as the answers of others tell. */
@@ -87,6 +114,8 @@ final class Transitions {
     /** The state after the operation, or {@link #REFUSED}. */
     int next(int state, int operation) {
         if (only[operation] >= 0 && only[operation] != state) return REFUSED;
+        if (writes[operation] >= 0) return writes[operation];
+        if (swapsIn[operation] >= 0 && swapsIn[operation] != state) return state;
         long key = (long) state << 32 | alike[operation];
         int slot = slot(key);
         if (keys[slot] == key) return results[slot];

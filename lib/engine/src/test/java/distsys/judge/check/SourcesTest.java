@@ -38,6 +38,13 @@ class SourcesTest {
         }
     }
 
+    @Test void aRightHistoryPassesAmongHundredsOfTimeouts() {
+        for (DataType type : TYPES) {
+            History right = ObjectHistories.withTimeouts(type, 10, 500, 1, 0.1, false);
+            assertEquals(Verdict.PASS, Linearizable.of(type).budget(200_000).verdict(right));
+        }
+    }
+
     @Test void aStaleReadIsFoundAmongHundredsOfTimeoutsWithoutASearch() {
         for (DataType type : TYPES) {
             History stale = ObjectHistories.withTimeouts(type, 10, 300, 1, 0.1, true);
