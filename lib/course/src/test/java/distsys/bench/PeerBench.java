@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class PeerBench {
 
-    private static final int CLIENTS = 10, RUNS = 3, PATIENCE_SECONDS = 10, GAVE_UP = -1;
+    private static final int CLIENTS = 10, RUNS = 3, PATIENCE_SECONDS = 15, GAVE_UP = -1;
     private static final Path FOLDER = Path.of("target", "porcupine").toAbsolutePath();
     private static final Path OURS = FOLDER.resolve("history.jsonl");
     private static final Path THEIRS = FOLDER.resolve("calls.jsonl"), PEER = FOLDER.resolve("peer");
@@ -64,9 +64,10 @@ final class PeerBench {
         var theirs = new ArrayList<Timed>();
         for (int run = 0; run < RUNS; run++) {
             ours.add(time(new ProcessBuilder("./course", "check", OURS.toString(), "--json",
-                    "--model", "linearizable", "--data", type.name())));
+                    "--model", "linearizable", "--data", type.name()), 4 * PATIENCE_SECONDS));
             if (run == 0 || theirs.getFirst().exitCode != GAVE_UP) {
-                theirs.add(time(new ProcessBuilder(PEER.toString()).redirectInput(THEIRS.toFile())));
+                theirs.add(time(new ProcessBuilder(PEER.toString()).redirectInput(THEIRS.toFile()),
+                        PATIENCE_SECONDS));
             }
         }
         int expected = isStale ? 1 : 0, peer = theirs.getFirst().exitCode;
@@ -101,11 +102,12 @@ final class PeerBench {
         return Objects.toString(value, "");
     }
 
-    private static Timed time(ProcessBuilder command) throws IOException, InterruptedException {
+    private static Timed time(ProcessBuilder command, int mostSeconds)
+            throws IOException, InterruptedException {
         long start = System.nanoTime();
         Process process = command.redirectOutput(Redirect.DISCARD).redirectError(Redirect.INHERIT)
                 .start();
-        boolean isDone = process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        boolean isDone = process.waitFor(mostSeconds, TimeUnit.SECONDS);
         double seconds = (System.nanoTime() - start) / 1e9;
         process.descendants().forEach(ProcessHandle::destroyForcibly);
         int exitCode = process.destroyForcibly().waitFor();

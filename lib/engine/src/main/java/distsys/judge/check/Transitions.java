@@ -1,5 +1,6 @@
 package distsys.judge.check;
 
+import distsys.model.Keyed;
 import distsys.trace.Operation;
 import distsys.trace.records.RecordType;
 import distsys.trace.type.DataType;
@@ -169,8 +170,7 @@ final class Transitions {
     }
 
     private int slot(long key) {
-        long hash = key * 0x9E3779B97F4A7C15L;
-        int mask = keys.length - 1, slot = (int) (hash >>> 32) & mask;
+        int mask = keys.length - 1, slot = (int) Keyed.mix(key) & mask;
         while (keys[slot] != -1 && keys[slot] != key) slot = slot + 1 & mask;
         return slot;
     }
