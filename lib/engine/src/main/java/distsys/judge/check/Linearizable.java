@@ -31,7 +31,7 @@ public final class Linearizable implements Checker {
     private static final long SMALL = 20_000;
 
     /** Operations of a history whose explanation is quickly made small. */
-    private static final int SHORT = 1_000;
+    private static final int SHORT = 300;
 
     /** With so few calls that timed out, leaving some out saves less than it costs. */
     private static final int FEW_TIMEOUTS = 4;
