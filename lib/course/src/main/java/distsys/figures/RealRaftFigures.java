@@ -82,9 +82,6 @@ public final class RealRaftFigures {
         };
     }
 
-    /** When Ann's write is acknowledged, in ms. A read that begins earlier may miss it. */
-    private static final int WRITTEN = 320;
-
     /** Three servers, with db = old. */
     public static Cluster<Node<?>> shop(Supplier<Server> server) {
         return cluster(3, server).latency(constant(ms(10)))
@@ -111,6 +108,8 @@ public final class RealRaftFigures {
     public static StateTimeline bars(Run<?> run) {
         long asked = run.trace().ofKind(Kind.SEND, "Get").stream().findFirst()
                 .map(e -> e.time() / 1_000_000).orElse(270L);
+        boolean isAfterWrite = run.trace().ofKind(Kind.DELIVER, "Ok").stream()
+                .anyMatch(e -> e.node().name().equals("Ann") && e.time() <= asked * 1_000_000);
         return run.timeline().rows("Bob", "n0", "n1", "n2", "Ann").states("db = {db} · {role}")
                 .between(ms(Math.min(270, asked)), ms(Math.max(430, asked + 50)))
                 .message("Put", "write {value}").message("Ok", "done")
@@ -118,7 +117,7 @@ public final class RealRaftFigures {
                 .message("ConfirmLeader", "confirm?").message("LeaderConfirmed", "yes")
                 .message("NotLeader", "not leader")
                 .tone("wait", "db = old").tone("good", "db = new", "it is new")
-                .tone(asked < WRITTEN ? "wait" : "harm", "it is old").title(ending(run))
+                .tone(isAfterWrite ? "harm" : "wait", "it is old").title(ending(run))
                 .subtitle("each server's db and role; "
                         + "n0 is cut off in term 1, and the others move on to term 2");
     }
