@@ -190,7 +190,8 @@ final class CardPlan {
         Value one = samples(field).stream().filter(value -> !value.name().isEmpty()).findFirst().orElse(null);
         if (one == null || one.parts().stream().anyMatch(part -> part.name().isEmpty())) return List.of();
         String opening = one.name() + "(";
-        boolean isUniform = fields.get(field).writes.stream().map(write -> FieldReader.rope(write, field).substring(0, opening.length() + 4))
+        boolean isUniform = fields.get(field).writes.stream()
+                .map(write -> FieldReader.rope(write, field).substring(0, opening.length() + 4))
                 .allMatch(text -> text.equals("null") || text.startsWith(opening));
         return isUniform ? one.parts().stream().map(Value.Part::name).toList() : List.of();
     }

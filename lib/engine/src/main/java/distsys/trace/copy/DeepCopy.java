@@ -110,7 +110,9 @@ public final class DeepCopy {
     /** As the directory of a disk's files is, which is copied at every read. */
     private static boolean isFlat(TreeMap<?, ?> map) {
         if (map.comparator() != null) return false;
-        for (Map.Entry<?, ?> entry : map.entrySet()) if (!(entry.getKey() instanceof String) || !Immutable.is(entry.getValue())) return false;
+        for (Map.Entry<?, ?> entry : map.entrySet()) {
+            if (!(entry.getKey() instanceof String) || !Immutable.is(entry.getValue())) return false;
+        }
         return true;
     }
 
