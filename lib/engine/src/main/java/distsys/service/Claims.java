@@ -17,9 +17,12 @@ import java.util.stream.IntStream;
 /** Judges worlds. Many have the same data, so each answer is remembered. */
 final class Claims {
 
+    /** The first claim that is broken, by its place among the design's. */
+    private record Broken(int place, String sentence) {}
+
     private final Design design;
     private final Moves moves;
-    private final Map<Store, List<String>> always = new HashMap<>(), atRest = new HashMap<>();
+    private final Map<Store, Optional<Broken>> always = new HashMap<>(), atRest = new HashMap<>();
     private final Map<World, Boolean> idle = new HashMap<>();
 
     Claims(Moves moves) {
@@ -36,12 +39,12 @@ final class Claims {
                         + attempt.lineOfBug());
             }
         }
-        return always.computeIfAbsent(world.store(), store -> broken(store, false)).stream()
-                .findFirst().or(() -> isAtRest(world) ? brokenAtRest(world).stream().findFirst()
-                        : Optional.empty());
+        return always.computeIfAbsent(world.store(), store -> broken(store, false))
+                .or(() -> isAtRest(world) ? brokenAtRest(world) : Optional.empty())
+                .map(Broken::sentence);
     }
 
-    private List<String> brokenAtRest(World world) {
+    private Optional<Broken> brokenAtRest(World world) {
         return atRest.computeIfAbsent(world.store(), store -> broken(store, true));
     }
 
@@ -50,22 +53,22 @@ final class Claims {
                 + (thrown.getMessage() == null ? "" : ": " + thrown.getMessage());
     }
 
-    private List<String> broken(Store store, boolean isAtRest) {
-        var failures = new ArrayList<String>(0);
-        for (Claim claim : design.claims()) {
+    private Optional<Broken> broken(Store store, boolean isAtRest) {
+        for (int place = 0; place < design.claims().size(); place++) {
+            Claim claim = design.claims().get(place);
             if (claim.isOnlyAtRest() != isAtRest) continue;
             String name = "“" + claim.name() + "”";
             try {
                 if (!Caller.directly(new Workspace(store, Store.NOBODY),
                         claim.test()::getAsBoolean)) {
-                    failures.add(name + " does not hold");
+                    return Optional.of(new Broken(place, name + " does not hold"));
                 }
             } catch (RuntimeException | AssertionError thrown) {
-                failures.add("The claim " + name + " throws " + words(thrown)
-                        + Refusal.line(thrown));
+                return Optional.of(new Broken(place,
+                        "The claim " + name + " throws " + words(thrown) + Refusal.line(thrown)));
             }
         }
-        return failures;
+        return Optional.empty();
     }
 
     /** All requests are done, nothing is on its way, and no worker has anything to do. */
@@ -123,26 +126,27 @@ final class Claims {
     }
 
     /**
-     * A repair leaves fewer claims broken, and no others, so repairs cannot go on for ever. A round
-     * may replace just one id, so one can take as many rounds as there are ids.
+     * A repair mends all claims, or mends the first broken one for good. A round may replace just
+     * one id, so that can take a round for each id, and as many more show whether it lasts.
      */
-    private boolean repairsNothing(World world, List<Integer> workers, Store.Key key, long rounds) {
-        List<String> failures = brokenAtRest(afterExpiry(world, key).to());
-        if (failures.isEmpty()) return true;
-        Predicate<List<String>> isBetter = left ->
-                left.size() < failures.size() && failures.containsAll(left);
+    private boolean repairsNothing(World world, List<Integer> workers, Store.Key key, long ids) {
+        Optional<Broken> first = brokenAtRest(afterExpiry(world, key).to());
+        if (first.isEmpty()) return true;
+        boolean staysOrReturns = false;
         Set<World> reached = Set.of(world);
-        for (long round = 0; round < rounds; round++) {
+        for (long round = 1; round <= 2 * ids; round++) {
             var next = new HashSet<World>();
             Predicate<Move> isBroken = move ->
-                    !next.add(move.to()) || !isBetter.test(brokenAtRest(move.to()));
+                    !next.add(move.to()) || brokenAtRest(move.to()).isPresent();
             if (!reached.stream().allMatch(one -> workers.stream()
                     .allMatch(who -> endsWith(afterExpiry(one, key), who, isBroken)))) {
                 return false;
             }
+            staysOrReturns |= round >= ids && next.stream()
+                    .anyMatch(one -> brokenAtRest(one).get().place() <= first.get().place());
             reached = next;
         }
-        return true;
+        return staysOrReturns;
     }
 
     private static Move afterExpiry(World world, Store.Key key) {

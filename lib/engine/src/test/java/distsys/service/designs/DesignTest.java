@@ -179,9 +179,9 @@ class DesignTest {
         Rows<String> revoked = db.table("revoked");
         BooleanSupplier isValid = () ->
                 !(redis.get("vault") instanceof String token && token.equals(revoked.get("vault")));
-        BooleanSupplier isSynced = () -> redis.get("vault") == null || redis.get("edge") == null
-                || redis.get("vault").equals(redis.get("edge"));
-        assertTrue(new Design().faults(0).given(() -> {
+        BooleanSupplier isSynced = () -> !(redis.get("vault") instanceof String token
+                && redis.get("edge") instanceof String copy && !token.equals(copy));
+        String report = new Design().faults(0).given(() -> {
             redis.setEx("vault", Design.uuid());
             redis.setEx("edge", redis.get("vault"));
         }).request("revoke", () -> {
@@ -192,7 +192,8 @@ class DesignTest {
             else if (!isSynced.getAsBoolean() && redis.get("edge") instanceof String old) {
                 redis.setEx("vault", old);
             }
-        }).atRest("valid", isValid).atRest("synced", isSynced).check().fails());
+        }).atRest("valid", isValid).atRest("synced", isSynced).check().text();
+        assertTrue(report.startsWith("“valid” does not hold"), report);
     }
 
     @Test void aTakeoverIsNoWork() {
