@@ -173,8 +173,9 @@ def installed_jar() -> Path:
 def program(main_class: str, *options: str) -> list[str]:
     """The command for one of the library's programs. It runs as a cell does, and uses the kernel's start-up cache if that is current."""
     jar, cache = library.JAR, []
-    if not due(CACHE) and (trained := installed_jar().with_name(CACHE_FILE)).exists():
-        jar, cache = installed_jar(), [f"-XX:AOTCache={trained}"]
+    if present() and jjava().exists() and not due(CACHE) and (trained := installed_jar().with_name(CACHE_FILE)).exists():
+        # A JVM that cannot use the cache, as with another amount of memory, would say so among the program's output.
+        jar, cache = installed_jar(), [f"-XX:AOTCache={trained}", "-Xlog:disable"]
     return [str(jdk.find().java), *FLAGS, *cache, *options, f"-Ddistsys.main={main_class}", "-jar", str(jar)]
 
 

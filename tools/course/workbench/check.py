@@ -33,6 +33,6 @@ def main(arguments: list[str]) -> int:
     options = vars(parser().parse_args(arguments))
     files = options.pop("files")
     setup.library_only()
-    command = [*kernel.program("distsys.judge.histories.CheckFiles", "-XX:MaxRAMPercentage=60"), json.dumps(options), *files]
+    command = [*kernel.program("distsys.judge.histories.CheckFiles"), json.dumps(options), *files]
     # UTF-8 is for the names of files.
     return subprocess.run(command, env=without_java_options() | {"LC_ALL": locales.fallback()}).returncode

@@ -23,6 +23,10 @@ class Updates(unittest.TestCase):
             kernel.remove_unused(new)
             self.assertEqual(list(Path(folder).iterdir()), [new])
 
+    def test_a_program_needs_no_installed_kernel(self) -> None:
+        with tempfile.TemporaryDirectory() as folder, mock.patch.object(kernel.environment, "prefix", lambda: Path(folder)):
+            self.assertEqual(kernel.program("Example")[-3:], ["-Ddistsys.main=Example", "-jar", str(kernel.library.JAR)])
+
 
 if __name__ == "__main__":
     unittest.main()

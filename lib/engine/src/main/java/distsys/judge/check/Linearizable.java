@@ -140,7 +140,7 @@ public final class Linearizable implements Checker {
         }
         if (!gets && !reads) return null;
         return RegisterZones.judge(part, o -> o.f().equals("put") || o.f().equals("write"), KeyValue::value,
-                gets ? ""::equals : Objects::isNull);
+                gets ? value -> value == null || value.equals("") : Objects::isNull);
     }
 
     private Part search(List<Operation> part, Budget budget) {

@@ -2,15 +2,23 @@ package distsys.judge.check;
 
 import distsys.trace.Operation;
 import distsys.trace.type.KeyValue;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * What answers betray about a text that grows: where every text that is put or appended to a key is its own, and an answer can be cut into
  * such texts in one way only, then each append in it found exactly what stands before it. That leaves the search hardly a choice.
  */
 final class Trails {
+
+    /** Of all texts together. More would not fit into a search's budget. */
+    private static final long MOST_CHARACTERS = 100_000_000;
+
+    /** The first {@code length} characters of an answer, which end with the text of the operation {@code last}; -1 if there are none. */
+    private record Start(String answer, int length, int last) {}
 
     private Trails() {}
 
@@ -20,7 +28,7 @@ final class Trails {
      * @param operations on one key
      */
     static String[] found(List<Operation> operations) {
-        var found = new String[operations.size()];
+        var found = new Start[operations.size()];
         Map<String, Integer> writers = new HashMap<>();
         int longest = 0;
         for (int i = 0; i < found.length; i++) {
@@ -36,10 +44,12 @@ final class Trails {
                 return new String[found.length];                // two answers contradict one another: the search will say how
             }
         }
-        return found;
+        long characters = Arrays.stream(found).filter(Objects::nonNull).mapToLong(Start::length).sum();
+        return Arrays.stream(found).map(start -> start == null || characters > MOST_CHARACTERS ? null
+                : start.answer.substring(0, start.length)).toArray(String[]::new);
     }
 
-    private static boolean tell(String text, Map<String, Integer> writers, int longest, List<Operation> operations, String[] found) {
+    private static boolean tell(String text, Map<String, Integer> writers, int longest, List<Operation> operations, Start[] found) {
         int[] ways = new int[text.length() + 1], writer = new int[text.length() + 1];
         ways[text.length()] = 1;
         for (int at = text.length() - 1; at >= 0; at--) {
@@ -52,12 +62,11 @@ final class Trails {
             }
         }
         if (ways[0] != 1) return true;
-        for (int at = 0; at < text.length(); at += ((String) KeyValue.value(operations.get(writer[at]))).length()) {
+        for (int at = 0, last = -1; at < text.length(); last = writer[at], at += ((String) KeyValue.value(operations.get(last))).length()) {
             if (!operations.get(writer[at]).f().equals("append")) continue;
-            String before = found[writer[at]];
-            String now = text.substring(0, at);
-            if (before != null && !before.equals(now)) return false;
-            found[writer[at]] = now;
+            Start before = found[writer[at]];
+            if (before != null && (before.length != at || before.last != last)) return false;
+            found[writer[at]] = new Start(text, at, last);
         }
         return true;
     }

@@ -6,7 +6,6 @@ import distsys.trace.Event;
 import distsys.trace.Kind;
 import distsys.trace.Trace;
 import java.util.Map;
-import java.util.Map;
 import java.util.Objects;
 
 /** One replay: gives a tape to each run that it starts, also on new threads, and keeps the tape of the run that is shown. */

@@ -99,6 +99,13 @@ class LinearizableTest {
         assertTrue(ruling.why().endsWith("is not allowed; expected …7 x18 x19 x0 x1 x2 x3 x4 x5 x6 x7 x8 x9 ."), ruling.why());
     }
 
+    @Test @DisplayName("lets a get find the nil that was put")
+    void nil() {
+        List<Object> nothing = KeyValue.pair("k", null);
+        History h = History.recorder().invoke("0", "put", nothing).ok("0", nothing).invoke("0", "get", nothing).ok("0", nothing).history();
+        assertEquals(Verdict.PASS, Linearizable.of(new KeyValue()).check(h).verdict());
+    }
+
     @Test @DisplayName("does not speak about functions that the data type has not")
     void unfit() {
         History h = History.recorder().invoke("0", "enqueue", 1L).history();
