@@ -38,6 +38,10 @@ function edited(previous, pieces) {
   return value.depth ** 2 < pieces.reduce((sum, p) => sum + size(p), 0) ? value : String(value);
 }
 
+/** A long value without its middle, since a log changes at its end. So is the durable one that may follow it. */
+const abridged = value => String(value).split(/(?= \(not synced)/).map(part =>
+  part.length <= 600 ? part : (part.slice(0, 120) + " … " + part.slice(-240)).toWellFormed()).join("");
+
 /** A trace as columns: one array for each property, one place for each event. */
 function read(text) {
   const t = {names: [], clocks: {}, explored: false, seq: [], time: [], node: [], kind: [], causeSeq: [], from: [], to: [], what: [], fields: []};
@@ -163,7 +167,7 @@ function Story(t, lost, lines, [faults, sentences]) {
       default: return node + " fails: " + alone(t.what[i]);
     }
   }
-  const sentence = i => deed(i) + (t.fields[i] ? "; " + t.fields[i].map(f => f.map(alone).join(" ")).join(", ") : "");
+  const sentence = i => deed(i) + (t.fields[i] ? "; " + t.fields[i].map(f => f.map(abridged).map(alone).join(" ")).join(", ") : "");
 
   /** How each event stands to event i: n not at all, p past, f future, x elsewhere, s itself. */
   function tones(i) {

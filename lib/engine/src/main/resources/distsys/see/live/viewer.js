@@ -381,8 +381,8 @@ function enliven(root, story, drawings, options) {
   }
   function chip(n, field, f, changed) {
     const unsynced = field.startsWith("disk[") && / \(not synced(; durable .*)?\)$/s.test(f.now);
-    const b = button((changed ? "▸" : "") + (unsynced ? "◌ " : "") + field + "=" + f.now, () => explain(n, field, f), {"class": "ds-chip" + (changed ? " ds-new" : "") + (unsynced ? " ds-unsynced" : ""), title: "why?"});
-    if (changed && f.was !== null && f.was !== undefined) b.append(make("span", {"class": "ds-was"}, " was " + f.was));
+    const b = button((changed ? "▸" : "") + (unsynced ? "◌ " : "") + field + "=" + abridged(f.now), () => explain(n, field, f), {"class": "ds-chip" + (changed ? " ds-new" : "") + (unsynced ? " ds-unsynced" : ""), title: "why?"});
+    if (changed && f.was !== null && f.was !== undefined) b.append(make("span", {"class": "ds-was"}, " was " + abridged(f.was)));
     return b;
   }
 
