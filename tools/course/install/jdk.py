@@ -16,8 +16,8 @@ NEEDED = 25
 # For a JVM that runs much code, each part briefly: the optimizing compiler would use more of the two cores than it saves.
 SHORT_LIVED = "-XX:TieredStopAtLevel=1"
 #: For work of a few seconds, during which the optimizing compiler would take half of the time: it inlines less, and waits until a
-#: method has run ten times as often. On one core, that takes a third off `bench explore paxos-3`.
-#: The first two flags are in
+#: method has run ten times as often. On one core, that takes a quarter off `bench explore paxos-3`. Less inlining adds up to a tenth to
+#: a simulation of millions of events. docs/fault-search.md says how to time lab 46's checks. The first two flags are in
 #: https://docs.oracle.com/en/java/javase/25/docs/specs/man/java.html#advanced-jit-compiler-options-for-java and the others in
 #: https://github.com/openjdk/jdk/blob/jdk-25%2B36/src/hotspot/share/compiler/compilationPolicy.hpp
 LESS_COMPILING = ("-XX:FreqInlineSize=100", "-XX:InlineSmallCode=1000", "-XX:Tier4InvocationThreshold=50000",

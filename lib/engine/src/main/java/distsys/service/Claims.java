@@ -5,7 +5,7 @@ import distsys.service.Design.Role;
 import distsys.service.Moves.Move;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +24,7 @@ final class Claims {
     private final Moves moves;
     private final Map<Store, Optional<Broken>> always = new HashMap<>(), atRest = new HashMap<>();
     private final Map<World, Boolean> idle = new HashMap<>();
+    private final Map<World, List<World>> afterOneRound = new HashMap<>();
 
     Claims(Moves moves) {
         design = moves.design;
@@ -81,7 +82,8 @@ final class Claims {
                     && !world.store().hasSession(attempt.handler.name(), Statement::isTransaction);
             if (attempt.handler.role() != Role.WORKER || !mayBeIdle) return false;
         }
-        return world.delayed().isEmpty() && idle.computeIfAbsent(world, this::isIdle);
+        return world.delayed().isEmpty() && idle.computeIfAbsent(world, _ -> isIdle(world)
+                && brokenAtRest(world).filter(first -> isRepairedLater(world, first)).isEmpty());
     }
 
     /**
@@ -96,8 +98,7 @@ final class Claims {
                 expired(move.to().store().withoutSessions()).equals(expired(now))
                         && move.steps().stream().noneMatch(step -> step.kind() == Step.Kind.RETRY)
                         && !hasHiddenJob(move.to().store());
-        List<Integer> workers = IntStream.range(0, world.attempts().size())
-                .filter(who -> world.attempts().get(who) != null).boxed().toList();
+        List<Integer> workers = workers(world);
         return workers.stream().allMatch(who ->
                         endsWith(new Move(world, List.of()), who, changesNothing)
                                 && endsWith(new Move(later, List.of()), who, findsNoWork))
@@ -106,8 +107,7 @@ final class Claims {
 
     /**
      * Whether the workers change no other key once this one has expired, not even one with a TTL.
-     * A new id is no change, unless it repairs a claim. Neither is what a rival would change back,
-     * as after a takeover.
+     * A new id is no change. Neither is what a rival would change back, as after a takeover.
      */
     private boolean hidesNoWork(World world, List<Integer> workers, Store.Key key) {
         Function<World, String> others = one -> one.store().withoutSessions()
@@ -117,8 +117,7 @@ final class Claims {
         Move expiry = afterExpiry(world, key);
         Predicate<Move> isAsBefore = move -> {
             String after = others.apply(move.to());
-            return after.equals(before) || Ids.onlyRenews(before, after)
-                    && repairsNothing(world, workers, key, Ids.count(before));
+            return after.equals(before) || Ids.onlyRenews(before, after);
         };
         return workers.stream().allMatch(who -> endsWith(expiry, who,
                 isAsBefore.or(move -> workers.stream().anyMatch(rival -> !rival.equals(who)
@@ -126,27 +125,54 @@ final class Claims {
     }
 
     /**
-     * A repair mends all claims, or mends the first broken one for good. A round may replace just
-     * one id, so that can take a round for each id, and as many more show whether it lasts.
+     * Workers that only renew ids count as idle, but a new id may mend a claim. It must mend all,
+     * or the first broken one for good. A round may replace just one id, so that can take a round
+     * for each.
      */
-    private boolean repairsNothing(World world, List<Integer> workers, Store.Key key, long ids) {
-        Optional<Broken> first = brokenAtRest(afterExpiry(world, key).to());
-        if (first.isEmpty()) return true;
-        boolean staysOrReturns = false;
-        Set<World> reached = Set.of(world);
-        for (long round = 1; round <= 2 * ids; round++) {
-            var next = new HashSet<World>();
-            Predicate<Move> isBroken = move ->
-                    !next.add(move.to()) || brokenAtRest(move.to()).isPresent();
-            if (!reached.stream().allMatch(one -> workers.stream()
-                    .allMatch(who -> endsWith(afterExpiry(one, key), who, isBroken)))) {
-                return false;
+    private boolean isRepairedLater(World world, Broken first) {
+        long rounds = Ids.count(world.store().withoutSessions().text());
+        Predicate<World> isMended = later ->
+                brokenAtRest(later).filter(broken -> broken.place() <= first.place()).isEmpty();
+        return reached(world, rounds).stream().anyMatch(later -> brokenAtRest(later).isEmpty()
+                || isMended.test(later) && reached(later, rounds).stream().allMatch(isMended));
+    }
+
+    private Set<World> reached(World world, long rounds) {
+        var all = new LinkedHashSet<>(List.of(world));
+        List<World> latest = List.of(world);
+        for (long round = 0; round < rounds && !latest.isEmpty(); round++) {
+            var next = new ArrayList<World>();
+            for (World one : latest) {
+                for (World later : afterOneRound.computeIfAbsent(one, this::afterOneRound)) {
+                    if (all.add(later)) next.add(later);
+                }
             }
-            staysOrReturns |= round >= ids && next.stream()
-                    .anyMatch(one -> brokenAtRest(one).get().place() <= first.get().place());
-            reached = next;
+            latest = next;
         }
-        return staysOrReturns;
+        return all;
+    }
+
+    /**
+     * Any worker has its turn, perhaps once a lock has expired. A lock is a key that the worker
+     * sets again, and whose expiry alone mends nothing.
+     */
+    private List<World> afterOneRound(World world) {
+        var after = new ArrayList<World>();
+        for (int who : workers(world)) {
+            endsWith(new Move(world, List.of()), who, move -> after.add(move.to()));
+            for (Store.Key key : design.expiring(world.store())) {
+                Move expiry = afterExpiry(world, key);
+                if (!brokenAtRest(expiry.to()).equals(brokenAtRest(world))) continue;
+                endsWith(expiry, who,
+                        move -> move.to().store().get(key) == null || after.add(move.to()));
+            }
+        }
+        return after;
+    }
+
+    private static List<Integer> workers(World world) {
+        return IntStream.range(0, world.attempts().size())
+                .filter(who -> world.attempts().get(who) != null).boxed().toList();
     }
 
     private static Move afterExpiry(World world, Store.Key key) {

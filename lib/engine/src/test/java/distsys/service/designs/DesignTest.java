@@ -154,6 +154,25 @@ class DesignTest {
                 }).atRest("valid", () -> tokens.stream().noneMatch(isRevoked)).check().orThrow();
     }
 
+    @Test void aRepairMayNeedSeveralWorkersEachWithItsOwnLock() {
+        Rows<String> revoked = db.table("revoked");
+        List<String> tokens = List.of("a", "b");
+        Predicate<String> isRevoked = name ->
+                redis.get(name) instanceof String token && token.equals(revoked.get(name));
+        Design design = new Design().faults(0)
+                .given(() -> tokens.forEach(name -> redis.setEx(name, Design.uuid())))
+                .request("revoke", () -> tokens.forEach(name -> {
+                    if (redis.get(name) instanceof String token) revoked.put(name, token);
+                }));
+        for (String name : tokens) {
+            design = design.worker("cron " + name, () -> {
+                if (!redis.setNxEx("lock " + name, 1)) return;
+                if (isRevoked.test(name)) redis.setEx(name, Design.uuid());
+            });
+        }
+        design.atRest("both", () -> tokens.stream().noneMatch(isRevoked)).check().orThrow();
+    }
+
     @Test void theClaimThatIsNeverRepairedIsBlamed() {
         Rows<String> revoked = db.table("revoked");
         List<String> tokens = List.of("a", "b", "c");
