@@ -13,9 +13,13 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Judges worlds. Many have the same data, so each answer is remembered. */
 final class Claims {
+
+    /** Of the locks that one round of a worker may have to wait for. */
+    private static final int MOST_LOCKS = 3;
 
     /** The first claim that is broken, by its place among the design's. */
     private record Broken(int place, String sentence) {}
@@ -153,21 +157,34 @@ final class Claims {
     }
 
     /**
-     * Any worker has its turn, perhaps once a lock has expired. A lock is a key that the worker
-     * sets again, and whose expiry alone mends nothing.
+     * Any worker has its turn, perhaps once some locks have expired. An expiry is no repair, so
+     * none may mend a claim, and a key that the round leaves absent is put back.
      */
     private List<World> afterOneRound(World world) {
         var after = new ArrayList<World>();
-        for (int who : workers(world)) {
-            endsWith(new Move(world, List.of()), who, move -> after.add(move.to()));
-            for (Store.Key key : design.expiring(world.store())) {
-                Move expiry = afterExpiry(world, key);
-                if (!brokenAtRest(expiry.to()).equals(brokenAtRest(world))) continue;
-                endsWith(expiry, who,
-                        move -> move.to().store().get(key) == null || after.add(move.to()));
+        for (List<Store.Key> keys : subsets(design.expiring(world.store()))) {
+            World start = world.with(world.store().expired(keys));
+            if (!brokenAtRest(start).equals(brokenAtRest(world))) continue;
+            for (int who : workers(world)) {
+                endsWith(new Move(start, List.of()), who, move -> {
+                    Store store = move.to().store();
+                    for (Store.Key key : keys) {
+                        if (store.get(key) == null) store = store.with(key, world.store().get(key));
+                    }
+                    return after.add(move.to().with(store));
+                });
             }
         }
         return after;
+    }
+
+    private static List<List<Store.Key>> subsets(List<Store.Key> keys) {
+        var all = new ArrayList<List<Store.Key>>(List.of(List.of()));
+        for (Store.Key key : keys) {
+            all.addAll(all.stream().filter(some -> some.size() < MOST_LOCKS)
+                    .map(some -> Stream.concat(some.stream(), Stream.of(key)).toList()).toList());
+        }
+        return all;
     }
 
     private static List<Integer> workers(World world) {

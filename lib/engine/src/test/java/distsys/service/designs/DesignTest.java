@@ -173,6 +173,20 @@ class DesignTest {
         design.atRest("both", () -> tokens.stream().noneMatch(isRevoked)).check().orThrow();
     }
 
+    @Test void aRepairMayWaitForATickAndForALockThatIsThenReleased() {
+        Rows<String> revoked = db.table("revoked");
+        BooleanSupplier isValid = () ->
+                !(redis.get("token") instanceof String token && token.equals(revoked.get("token")));
+        new Design().faults(1).given(() -> redis.setEx("token", Design.uuid()))
+                .request("revoke", () -> {
+                    if (redis.get("token") instanceof String token) revoked.put("token", token);
+                }).worker("A", () -> {
+                    if (!redis.setNxEx("tick", 1) || !redis.setNxEx("lock", 1)) return;
+                    if (!isValid.getAsBoolean()) redis.setEx("token", Design.uuid());
+                    redis.del("lock");
+                }).atRest("valid", isValid).check().orThrow();
+    }
+
     @Test void theClaimThatIsNeverRepairedIsBlamed() {
         Rows<String> revoked = db.table("revoked");
         List<String> tokens = List.of("a", "b", "c");
