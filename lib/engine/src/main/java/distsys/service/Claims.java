@@ -158,7 +158,7 @@ final class Claims {
 
     /**
      * Any worker has its turn, perhaps once some locks have expired. An expiry is no repair, so
-     * none may mend a claim, and a key that the round leaves absent is put back.
+     * none may mend a claim, and each key gets its old value back after the round.
      */
     private List<World> afterOneRound(World world) {
         var after = new ArrayList<World>();
@@ -168,9 +168,7 @@ final class Claims {
             for (int who : workers(world)) {
                 endsWith(new Move(start, List.of()), who, move -> {
                     Store store = move.to().store();
-                    for (Store.Key key : keys) {
-                        if (store.get(key) == null) store = store.with(key, world.store().get(key));
-                    }
+                    for (Store.Key key : keys) store = store.with(key, world.store().get(key));
                     return after.add(move.to().with(store));
                 });
             }

@@ -187,6 +187,17 @@ class DesignTest {
                 }).atRest("valid", isValid).check().orThrow();
     }
 
+    @Test void refillingAnExpiredKeyIsNoRepair() {
+        Rows<String> revoked = db.table("revoked");
+        String report = new Design().faults(0).given(() -> redis.setEx("token", Design.uuid()))
+                .request("revoke", () -> {
+                    if (redis.get("token") instanceof String token) revoked.put("token", token);
+                }).worker("A", () -> redis.setNxEx("token", Design.uuid()))
+                .atRest("valid", () -> redis.get("token") instanceof String token
+                        && !token.equals(revoked.get("token"))).check().text();
+        assertTrue(report.startsWith("“valid” does not hold"), report);
+    }
+
     @Test void theClaimThatIsNeverRepairedIsBlamed() {
         Rows<String> revoked = db.table("revoked");
         List<String> tokens = List.of("a", "b", "c");
