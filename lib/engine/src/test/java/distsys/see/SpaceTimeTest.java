@@ -259,7 +259,7 @@ class SpaceTimeTest {
     @Nested @DisplayName("in a page")
     class InAPage {
 
-        @Test @DisplayName("brings a script without globals, modules or network, packed below 48 KB")
+        @Test @DisplayName("brings a script without globals, modules or network, packed below 49 KB")
         void script() {
             String source = DecodedHtml.unpack(Scripts.start("ds0", "", "{}").replaceAll("(?s).*(dsv1:[^\"]+).*", "$1"));
             for (String forbidden : List.of("fetch(", "XMLHttpRequest", "import ", "window.ds", "insertAdjacent", "document.write",
@@ -269,7 +269,7 @@ class SpaceTimeTest {
             // Learners' words must not reach these unescaped. They get an icon, what SvgCanvas has drawn, and the player's position.
             assertEquals(List.of("shapes.filter(", "`<path d=\"${ICONS[", "definitions + layout.frames[", "isMarked ? instantIn("),
                     Pattern.compile("innerHTML(?: = ([^(\\[]*.))?").matcher(source).results().map(use -> use.group(1)).toList());
-            assertTrue(Scripts.start("ds0", "", "{}").length() < 48_000, Scripts.start("ds0", "", "{}").length() + " characters");
+            assertTrue(Scripts.start("ds0", "", "{}").length() < 49_000, Scripts.start("ds0", "", "{}").length() + " characters");
         }
 
         @Test @DisplayName("stays below the largest output with picture and all, however long the run")

@@ -141,7 +141,7 @@ class LargeHistoriesTest {
         History history = history("cas-register", 2_000, 5, 0), withoutCas = history("register", 200, 5, 0);
         for (Ruling ruling : List.of(Linearizable.of(new Register(true)).budget(100).check(history),
                 Sequential.of(new Register(true)).budget(100).check(history),
-                Views.causal(new Register(false)).budget(100).check(withoutCas))) {
+                Views.causal(new Register(false)).budget(100).searched(withoutCas))) {
             assertEquals(Verdict.UNKNOWN, ruling.verdict(), ruling::why);
             assertTrue(ruling.why().matches("(?s).*gave up after 100 .*a shorter history.*"), ruling::why);
         }
