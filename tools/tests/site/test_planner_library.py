@@ -46,7 +46,8 @@ READ_ONLY = {
 }
 # The methods and constructors that take an array, and leave it as it is. Only the kernel calls Requests.complete.
 KEEP_THEIR_ARRAYS = {"Chart": "band bars formula histogram line paper paperPoints points steps tally", "Outcome.Series": "new",
-                     "HandlerTable": "satisfies", "Requests": "complete", "StrongComponents": "new", "Topologies": "add"}
+                     "HandlerTable": "satisfies", "Immutable": "fixedPrefix", "Requests": "complete",
+                     "StrongComponents": "new", "Topologies": "add"}
 KEEP_THEIR_ARRAYS |= {
     "ByzantineFigures": "tryEveryLie", "ClockFigures": "wrongOrderChart",
     "DynamoFigures.Measured": "new", "ElectionFigures": "linePerRange median",
