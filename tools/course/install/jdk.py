@@ -15,13 +15,11 @@ from ..base.paths import COMMAND, ROOT
 NEEDED = 25
 # For a JVM that runs much code, each part briefly: the optimizing compiler would use more of the two cores than it saves.
 SHORT_LIVED = "-XX:TieredStopAtLevel=1"
-#: For work of a few seconds, during which the optimizing compiler would take half of the time: it inlines less, and waits until a
-#: method has run ten times as often. On one core, that takes a quarter off `bench explore paxos-3`. Less inlining adds up to a tenth to
-#: a simulation of millions of events. docs/fault-search.md says how to time lab 46's checks. The first two flags are in
-#: https://docs.oracle.com/en/java/javase/25/docs/specs/man/java.html#advanced-jit-compiler-options-for-java and the others in
-#: https://github.com/openjdk/jdk/blob/jdk-25%2B36/src/hotspot/share/compiler/compilationPolicy.hpp
-LESS_COMPILING = ("-XX:FreqInlineSize=100", "-XX:InlineSmallCode=1000", "-XX:Tier4InvocationThreshold=50000",
-                  "-XX:Tier4MinInvocationThreshold=6000", "-XX:Tier4CompileThreshold=150000", "-XX:Tier4BackEdgeThreshold=200000")
+#: For work of a few seconds, during which the optimizing compiler would take half of the time. On two cores, this takes about a
+#: quarter off lab 46's checks in a new JVM, and adds up to a tenth to a simulation of millions of events. docs/fault-search.md says how
+#: to time those checks. The flags are in
+#: https://docs.oracle.com/en/java/javase/25/docs/specs/man/java.html#advanced-jit-compiler-options-for-java
+LESS_INLINING = ("-XX:FreqInlineSize=100", "-XX:InlineSmallCode=1000")
 HUGE_PAGES = Path("/sys/kernel/mm/transparent_hugepage/enabled")  # Linux only
 OWN = ROOT / ".course" / "jdk"  # what ./course setup --fetch-jdk has fetched, for all courses
 REMEDY = (f"install one (Temurin {NEEDED}: https://adoptium.net) or set DISTSYS_JAVA_HOME to its folder, then run this again.")

@@ -27,7 +27,7 @@ TRAINING = TOOLS / "training.java"
 FLAGS = (
     "-XX:+UseSerialGC",  # least memory; cells are single-threaded anyway
     "-XX:MaxRAMPercentage=40",  # a share, so that 1 GB on Binder and a laptop both do well
-    *jdk.LESS_COMPILING,
+    *jdk.LESS_INLINING,
     "-Xss4m",  # learners' recursions
     "-ea:distsys...", "-ea:REPL...",  # invariants are checked in notebooks, in the library and in cells
     "-Djava.awt.headless=true",

@@ -29,9 +29,7 @@ public final class EditorCheck {
     private static final Path SOURCES = Path.of("src", "main", "java");
     /** As the notebook's kernel has them: {@code tools/course/install/kernel.py}. */
     private static final List<String> FLAGS = List.of("-XX:+UseSerialGC", "-Xss4m", "-ea:distsys...", "-ea:REPL...",
-            "-XX:FreqInlineSize=100", "-XX:InlineSmallCode=1000", "-XX:Tier4InvocationThreshold=50000",
-            "-XX:Tier4MinInvocationThreshold=6000", "-XX:Tier4CompileThreshold=150000", "-XX:Tier4BackEdgeThreshold=200000",
-            "--sun-misc-unsafe-memory-access=allow",
+            "-XX:FreqInlineSize=100", "-XX:InlineSmallCode=1000", "--sun-misc-unsafe-memory-access=allow",
             "-Djava.awt.headless=true", "-Dfile.encoding=UTF-8", "-Dstdout.encoding=UTF-8", "-Dstderr.encoding=UTF-8",
             "-Duser.language=en", "-Duser.country=US", "-Duser.timezone=UTC");
 
