@@ -35,12 +35,13 @@ async function runAllAndSave(lab, notebook) {
 }
 
 test('a long cell says that it is still running, until it ends', async ({ page, lab }) => {
-  const path = `${randomUUID()}/long.ipynb`, cell = notebookCell(page, 0);
-  lab.write(path, notebookOf(['new java.util.concurrent.CountDownLatch(1).await();']));
+  const folder = randomUUID(), path = `${folder}/long.ipynb`, cell = notebookCell(page, 0);
+  // A file ends it, whenever that appears: the kernel is busy before the cell's code can be interrupted.
+  lab.write(path, notebookOf(['while (!new java.io.File("end.json").exists()) Thread.sleep(20);']));
   await lab.open(path);
   await lab.menu('Run', 'Run All Cells');
   await expect(cell).toHaveAttribute('data-still-running', /^Still running after \d+ s…$/);
-  await lab.menu('Kernel', 'Interrupt Kernel');
+  lab.write(`${folder}/end.json`, {});
   await expect(cell).not.toHaveAttribute('data-still-running');
 });
 
