@@ -35,13 +35,12 @@ async function runAllAndSave(lab, notebook) {
 }
 
 test('a long cell says that it is still running, until it ends', async ({ page, lab }) => {
-  const folder = randomUUID(), path = `${folder}/long.ipynb`, cell = notebookCell(page, 0);
-  // A file ends it, whenever that appears: the kernel is busy before the cell's code can be interrupted.
-  lab.write(path, notebookOf(['while (!new java.io.File("end.json").exists()) Thread.sleep(20);']));
+  const path = `${randomUUID()}/long.ipynb`, cell = notebookCell(page, 0);
+  lab.write(path, notebookOf(['new java.util.concurrent.CountDownLatch(1).await();']));
   await lab.open(path);
   await lab.menu('Run', 'Run All Cells');
   await expect(cell).toHaveAttribute('data-still-running', /^Still running after \d+ s…$/);
-  lab.write(`${folder}/end.json`, {});
+  await lab.menu('Kernel', 'Interrupt Kernel');
   await expect(cell).not.toHaveAttribute('data-still-running');
 });
 

@@ -71,6 +71,7 @@ final class Kernel {
     }
 
     static void execute(String source) {
+        Evaluation.nextCell("");
         Failures.beginCell(kernel.getJShell());
         try {
             DisplayData result = kernel.evalBuilder(source).resolveMagics().renderResults().eval();

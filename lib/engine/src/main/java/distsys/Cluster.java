@@ -119,6 +119,14 @@ public final class Cluster<N extends Node<?>> {
         return new Cluster<>(all, names, settings, (Supervision<Node<?>>) wanted, drawn, scripted);
     }
 
+    /** Adds one node with this name. Example: {@code cluster(3, Chatter::new).with("watcher", Chatter::new)} */
+    public Cluster<Node<?>> with(String name, Supplier<? extends Node<?>> factory) {
+        var all = new ArrayList<String>();
+        for (NodeId id : ids()) all.add(id.name());
+        all.add(name);
+        return with(1, factory).names(all.toArray(String[]::new));
+    }
+
     /**
      * Adds a client that runs {@code program}: sequential code whose calls take the run's time. It comes after the nodes already there.
      * {@code call} returns the node's next message, which may be a late reply to an earlier call. Use {@code ask}, which numbers its
@@ -126,11 +134,8 @@ public final class Cluster<N extends Node<?>> {
      * c.call(c.node(0), "hello", ms(500)))}
      */
     public Cluster<Node<?>> client(String name, Consumer<? super Client> program) {
-        var all = new ArrayList<String>();
-        for (NodeId id : ids()) all.add(id.name());
-        all.add(name);
-        var grown = with(1, new Scripted(program));
-        return new Cluster<>(grown.factories, List.of(), settings, grown.wanted, drawn, true).names(all.toArray(String[]::new));
+        var grown = with(name, new Scripted(program));
+        return new Cluster<>(grown.factories, grown.names, settings, grown.wanted, drawn, true);
     }
 
     /**

@@ -103,9 +103,14 @@ public final class Evaluation {
         return jshell;
     }
 
-    /** The front end's id of the cell that runs next; empty if it sends none. */
-    static void nextCell(String id) {
+    /**
+     * A cell has been asked for. From now on the stop button is meant for it, even while it waits for the warm-up.
+     *
+     * @param id the front end's id of the cell; empty if it sends none
+     */
+    public static void nextCell(String id) {
         cellId = id;
+        Steps.beginCell();
     }
 
     /** See {@link Overloads#keepOnly}. */
@@ -139,9 +144,9 @@ public final class Evaluation {
             Progress.here().runs(source);
             Responders.within(source);
             ErrorViews.begin();
-            Steps.beginCell();
             OVERLOADS.cellBegins(jshell, cellId, source);
             Object value = invoke(evaluator, jshell, source);
+            Steps.meter().poll(); // a cell that only declares runs no code that would notice the stop, and Run All would go on
             return DISPLAY_LAST.matcher(source).find() ? null : rendered(value);
         } catch (Throwable e) { // errors too: a StackOverflowError in a learner's toString must not end the kernel
             CellError error = inner != null && mentions(e) ? inner : explain.explain(e);
