@@ -318,8 +318,9 @@ class RpcClient extends Node<Object> implements ClientNode {
 
 // %%
 Cluster<Node<?>> echoCalls(int calls, Duration timeout) {
-    return cluster(1, EchoServer::new).with(1, () -> new RpcClient(calls, timeout))
-            .names("server", "client").latency(constant(ms(10)));
+    return cluster(1, EchoServer::new).names("server")
+            .with("client", () -> new RpcClient(calls, timeout))
+            .latency(constant(ms(10)));
 }
 List<Object> resultsOf(Run<?> run) {
     return ((RpcClient) run.nodes().getLast()).results;
