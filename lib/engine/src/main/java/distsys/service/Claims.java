@@ -5,6 +5,7 @@ import distsys.service.Design.Role;
 import distsys.service.Moves.Move;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,19 @@ final class Claims {
     /** Of the locks that one round of a worker may have to wait for. */
     private static final int MOST_LOCKS = 3;
 
+    /** What a round in search of a repair costs of the budget, and how many are free. */
+    private static final int STATES_PER_ROUND = 50, FREE_ROUNDS = 1_000;
+
+    /** A claim is broken, and the workers can go on in too many ways to tell if they repair it. */
+    static final class TooManyRounds extends IllegalStateException {
+        private static final long serialVersionUID = 1;
+
+        TooManyRounds() {
+            super("a claim is broken, and there are too many ways to renew ids to tell whether "
+                    + "a worker would repair it");
+        }
+    }
+
     /** The first claim that is broken, by its place among the design's. */
     private record Broken(int place, String sentence) {}
 
@@ -29,6 +43,7 @@ final class Claims {
     private final Map<Store, Optional<Broken>> always = new HashMap<>(), atRest = new HashMap<>();
     private final Map<World, Boolean> idle = new HashMap<>();
     private final Map<World, List<World>> afterOneRound = new HashMap<>();
+    private int repairRounds;
 
     Claims(Moves moves) {
         design = moves.design;
@@ -162,18 +177,39 @@ final class Claims {
      */
     private List<World> afterOneRound(World world) {
         var after = new ArrayList<World>();
-        for (List<Store.Key> keys : subsets(design.expiring(world.store()))) {
-            World start = world.with(world.store().expired(keys));
-            if (!brokenAtRest(start).equals(brokenAtRest(world))) continue;
-            for (int who : workers(world)) {
-                endsWith(new Move(start, List.of()), who, move -> {
-                    Store store = move.to().store();
-                    for (Store.Key key : keys) store = store.with(key, world.store().get(key));
-                    return after.add(move.to().with(store));
+        for (int who : workers(world)) {
+            var changedWithout = new HashMap<Set<Store.Key>, Set<Store.Key>>();
+            for (List<Store.Key> locks : subsets(design.expiring(world.store()))) {
+                List<World> ends = endsWithout(locks, world, who);
+                var changed = new HashSet<Store.Key>();
+                ends.forEach(end -> changed.addAll(end.store().keysUnlike(world.store())));
+                changedWithout.put(Set.copyOf(locks), changed);
+                // A key is no lock if its expiry only keeps the worker from doing something.
+                boolean areLocks = locks.stream().noneMatch(lock -> {
+                    var others = new HashSet<>(locks);
+                    others.remove(lock);
+                    Set<Store.Key> usual = changedWithout.get(others);
+                    return usual.size() > changed.size() && usual.containsAll(changed);
                 });
+                if (areLocks) after.addAll(ends);
             }
         }
         return after;
+    }
+
+    private List<World> endsWithout(List<Store.Key> locks, World world, int who) {
+        if (++repairRounds > design.mostStates() / STATES_PER_ROUND + FREE_ROUNDS) {
+            throw new TooManyRounds();
+        }
+        var ends = new ArrayList<World>();
+        World start = world.with(world.store().expired(locks));
+        if (!brokenAtRest(start).equals(brokenAtRest(world))) return ends;
+        endsWith(new Move(start, List.of()), who, move -> {
+            Store store = move.to().store();
+            for (Store.Key key : locks) store = store.with(key, world.store().get(key));
+            return ends.add(move.to().with(store));
+        });
+        return ends;
     }
 
     private static List<List<Store.Key>> subsets(List<Store.Key> keys) {

@@ -61,6 +61,8 @@ final class Search {
     private final PriorityQueue<Entry> queue = new PriorityQueue<>();
     private final Map<World, Boolean> timeHelps = new HashMap<>();
     private long offers;
+    /** The number of faults up to which all runs have been searched. */
+    private int searched = -1;
     private boolean hasRested, isCut;
 
     private Search(Moves moves) {
@@ -82,8 +84,15 @@ final class Search {
     }
 
     private Verdict run() {
+        try {
+            return search();
+        } catch (Claims.TooManyRounds limit) {
+            return Verdict.unknown(moves, visited.size(), searched, limit.getMessage());
+        }
+    }
+
+    private Verdict search() {
         offer(null, new Move(moves.start, List.of()), 0, 0);
-        int searched = -1;
         for (int faults = 0; faults <= design.mostFaults(); faults++) {
             while (!queue.isEmpty() && queue.peek().faults() == faults) {
                 Steps.poll();

@@ -84,10 +84,13 @@ record Edit(List<Piece> pieces) {
             switch (piece) {
                 case Text(String text) -> out.append(text);
                 case Range(int from, int to) -> {
-                    if (from < 0 || from > to || to > old.length()
-                            || (long) out.length() + to - from > Packed.MAX_BYTES) {
+                    if (from < 0 || from > to || to > old.length()) {
                         throw new IllegalArgumentException("the field's previous value has no "
                                 + "characters " + from + " to " + to + " to repeat");
+                    }
+                    if ((long) out.length() + to - from > Packed.MAX_BYTES) {
+                        throw new IllegalArgumentException("the field's value would be longer "
+                                + "than " + (Packed.MAX_BYTES >> 20) + " MB");
                     }
                     out.append(old, from, to);
                 }

@@ -54,6 +54,18 @@ public final class Edits {
         return previous.isEmpty() ? null : previous.remove(new Field(node, name));
     }
 
+    static boolean isKnown(String version) {
+        return version.equals("1") || version.equals("2");
+    }
+
+    /** @throws IllegalArgumentException if this library cannot read that version of the format */
+    static void requireKnown(String version) {
+        if (!isKnown(version)) {
+            throw new IllegalArgumentException(
+                    "this trace is in a newer format; update the course to open it");
+        }
+    }
+
     /** The version of the format that is needed to read what has been written. */
     int version() {
         return hasRanges ? 2 : 1;

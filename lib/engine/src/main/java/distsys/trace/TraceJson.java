@@ -73,7 +73,10 @@ public final class TraceJson {
             throw new IllegalArgumentException("the trace is not JSON: line " + where.getLineNr() + ", column " + where.getColumnNr()
                     + ": " + e.getOriginalMessage(), e);
         }
-        if (!List.of(FORMAT + 1, FORMAT + 2).contains(root.path("format").asText())) {
+        String format = root.path("format").asText();
+        if (format.startsWith(FORMAT)) {
+            Edits.requireKnown(format.substring(FORMAT.length()));
+        } else {
             throw new IllegalArgumentException("this JSON is not a trace: it lacks \"format\": \"distsys trace 1\"");
         }
         var nodes = new LinkedHashMap<String, NodeId>();

@@ -133,10 +133,9 @@ final class TraceText {
 
     static Trace read(String text) {
         String[] lines = text.strip().split("\n");
-        if (lines[0].startsWith(MARK) && !isFirst(lines[0].strip())) {
-            throw new IllegalArgumentException("this trace is in a newer format; update the course to open it");
-        }
-        if (!isFirst(lines[0].strip())) {
+        if (lines[0].startsWith(MARK)) {
+            Edits.requireKnown(lines[0].substring(MARK.length()).strip());
+        } else {
             throw new IllegalArgumentException("this is not a trace: its first line is not \"" + MARK + "1\"");
         }
         var reader = new Reader();
@@ -145,7 +144,7 @@ final class TraceText {
     }
 
     private static boolean isFirst(String line) {
-        return line.equals(MARK + 1) || line.equals(MARK + 2);
+        return line.startsWith(MARK) && Edits.isKnown(line.substring(MARK.length()));
     }
 
     /** Takes a trace line by line. */

@@ -31,6 +31,11 @@ final class Budget {
         return kept <= bytes;
     }
 
+    /** What an array counts for: while it doubles, both the old and the new one are kept. */
+    static long ofArray(long bytes, boolean isAboutToDouble) {
+        return isAboutToDouble ? 3 * bytes : bytes;
+    }
+
     /** Completes the words "the search gave up …". */
     String limit() {
         return isFull && more() ? String.format(Locale.ROOT, "at its limit of %,d MB", bytes / 1_000_000)

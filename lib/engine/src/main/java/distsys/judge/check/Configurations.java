@@ -44,7 +44,7 @@ final class Configurations {
     }
 
     long bytes() {
-        return Long.BYTES * ((long) size * width + table.length);
+        return Long.BYTES * ((long) size * width + Budget.ofArray(table.length, 2 * size >= table.length));
     }
 
     private void grow() {

@@ -159,8 +159,7 @@ final class JustInTime {
             int event = (int) (rows[row] >>> 32), position = end[events[event] >> 1], state = seen((int) rows[row], position);
             rows[row] = (long) event << 32 | state;
             if (!visited.add(rows, row)) continue;
-            long bytes = visited.bytes() + transitions.bytes() + (long) Long.BYTES * rows.length + (long) Integer.BYTES * open.length;
-            if (!budget.take(1) || !budget.holds(bytes)) return result(Verdict.UNKNOWN);
+            if (!budget.take(1) || !fits(visited)) return result(Verdict.UNKNOWN);
             if (visited.size() == mergedFrom) outlook = Outlook.of(operations, end, type, transitions);
             note(event, state);
             // The last row pushed is the first tried: the one in which just the returning call takes effect. Rows grow over this one.
@@ -181,7 +180,7 @@ final class JustInTime {
                 }
                 tried[transitions.call(o)] = stamp;
                 moves |= next != state;
-                if (!budget.holds(transitions.bytes() + (long) Long.BYTES * rows.length)) return result(Verdict.UNKNOWN);
+                if (!fits(visited)) return result(Verdict.UNKNOWN);
                 push(here, o, next, event);
             }
             // Where no open call changes the state, all but the returning one may as well take effect later. It is the first, if it can.
@@ -197,6 +196,11 @@ final class JustInTime {
         Operation stuck = farthest < 0 ? null : operations.get(events[farthest] >> 1);
         List<Object> states = mergedFrom == NEVER || outlook == null ? statesThere.stream().map(transitions::state).toList() : List.of();
         return new Result(verdict, stuck, states, !transitions.betrayed());
+    }
+
+    private boolean fits(Configurations visited) {
+        long stack = Budget.ofArray((long) Long.BYTES * rows.length, (depth + 1L) * width > rows.length);
+        return budget.holds(visited.bytes() + transitions.bytes() + stack + (long) Integer.BYTES * open.length);
     }
 
     /** What stands for the state at a return. */

@@ -106,7 +106,10 @@ public final class Linearizable implements Checker {
         var sources = new Sources(part, type);
         List<Operation> unexplained = sources.unexplainedRead();
         List<Operation> needed = part.stream().filter(Operation::isPending).count() > FEW_TIMEOUTS ? sources.withoutUnseen() : part;
-        if (unexplained.isEmpty()) return search(needed, budget);
+        if (unexplained.isEmpty()) {
+            Part found = search(needed, budget);
+            return found.verdict() == Verdict.UNKNOWN ? Part.unknown(part, found.stuck()) : found;
+        }
         // In a short history, the search may find an earlier fault.
         Part first = needed.size() > SHORT ? null : search(needed, new Budget(SMALL));
         return first != null && first.verdict() == Verdict.FAIL ? first : new Part(Verdict.FAIL, unexplained, unexplained.getLast(), true);

@@ -186,7 +186,8 @@ public final class Sequential implements Checker {
         }
 
         private boolean fits(Budget budget, Configurations visited) {
-            return budget.holds(visited.bytes() + transitions.bytes() + (long) Long.BYTES * rows.length);
+            long stack = Budget.ofArray((long) Long.BYTES * rows.length, (depth + 1L) * width > rows.length);
+            return budget.holds(visited.bytes() + transitions.bytes() + stack);
         }
 
         /** All that only look and are right now take effect. */

@@ -146,7 +146,9 @@ final class Transitions {
 
     /** Roughly what is kept. The estimate depends on the history alone. */
     long bytes() {
-        return stateBytes + (long) keys.length * (Long.BYTES + Integer.BYTES);
+        // Between two looks at the budget, each operation may add an entry.
+        boolean isAboutToDouble = 2L * (known + alike.length) >= keys.length;
+        return stateBytes + Budget.ofArray((long) keys.length * (Long.BYTES + Integer.BYTES), isAboutToDouble);
     }
 
     /** The elements of a collection come from the history, so only their places count. */

@@ -151,8 +151,8 @@ public final class LaneChart {
         if (names.size() > MOST_LANES) {
             throw new IllegalArgumentException("A diagram has room for " + MOST_LANES
                     + " lanes, and this one needs " + Plural.number(names.size())
-                    + "; add .rows(…) to see the messages between a few nodes, or use "
-                    + "run.population(…) to see the state of all.");
+                    + ". For a run, add .rows(…) to see the messages between a few nodes, or "
+                    + "use run.population(…) to see the state of all.");
         }
         for (String name : names) {
             Tone tone = casting.leads(name) ? Tone.LEAD : casting.tone(name);

@@ -248,9 +248,9 @@ function Story(t, lost, lines, [faults, sentences]) {
   function because(n, field, value, was, line) {
     const when = i => (t.explored && t.time[i] === 0 ? "at the start" : "at " + moment(t.time[i])) + " (#" + t.seq[i] + ") " + deed(i);
     const shown = line.length <= 7 ? line : line.slice(0, 5);
-    let out = t.names[n] + "’s " + alone(field) + " is " + alone(value) + " because " + shown.map(when).join(", because ");
+    let out = t.names[n] + "’s " + alone(field) + " is " + alone(abridged(value)) + " because " + shown.map(when).join(", because ");
     if (shown.length < line.length) out += ", and so on, " + number(line.length - 6) + " steps back to this: " + when(line[line.length - 1]);
-    return out + "." + (was === null || was === undefined ? "" : " Before it was " + alone(was) + ".");
+    return out + "." + (was === null || was === undefined ? "" : " Before it was " + alone(abridged(was)) + ".");
   }
 
   const type = payload => payload.includes("(") ? payload.slice(0, payload.indexOf("(")) : payload;

@@ -75,12 +75,18 @@ class LimitsTest {
     }
 
     @Test @DisplayName("when the states are so wide that the bytes run out first")
-    void bytes() {
+    void bytes() throws Exception {
+        String whys = distsys.FreshJvm.lastLine(LimitsTest.class, "-Xmx400m", "-XX:+UseSerialGC");
+        assertEquals(2, whys.split("gave up at its limit of 200 MB", -1).length - 1, whys);
+    }
+
+    /** For {@link #bytes}, with the heap that a kernel has on a machine with 1 GB. */
+    public static void main(String[] arguments) {
         var recorder = History.recorder();
         for (int i = 0; i < 3_000; i++) recorder.invoke("" + i, "add", 2L + 2 * i);
         History history = recorder.invoke("x", "read", null).ok("x", 1L).history();
-        String why = Sequential.of(new Counter()).budget(1_000_000).check(history).why();
-        assertTrue(why.startsWith("Not known: the search gave up at its limit of 200 MB;"), why);
+        System.out.println(Linearizable.of(new Counter()).check(history).why()
+                + Sequential.of(new Counter()).budget(1_000_000).check(history).why());
     }
 
     @Test @DisplayName("without cutting a character in two")

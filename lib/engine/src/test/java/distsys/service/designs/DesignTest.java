@@ -198,6 +198,30 @@ class DesignTest {
         assertTrue(report.startsWith("“valid” does not hold"), report);
     }
 
+    @Test void theSearchForARepairTellsDataFromLocksAndHasABudget() {
+        Rows<String> orders = db.table("orders");
+        List<String> sessions = List.of("a", "b", "c", "d", "e", "f");
+        Design design = new Design().faults(0)
+                .given(() -> sessions.forEach(name -> redis.setEx(name, Design.uuid())))
+                .request("order", () -> orders.put("o", "bad"))
+                .worker("A", () -> {
+                    if (!redis.setNxEx("lock", "A")) return;
+                    for (String name : sessions) {
+                        if (redis.get(name) != null) redis.setEx(name, Design.uuid());
+                    }
+                }).atRest("good", () -> orders.get("o") == null);
+        String report = design.budget(50_000).check().text();
+        assertTrue(report.startsWith("“good” does not hold"), report);
+
+        report = new Design().faults(0).budget(1_000)
+                .given(() -> sessions.forEach(name -> redis.setEx(name, Design.uuid())))
+                .worker("A", () -> {
+                    if (!redis.setNxEx("lock", "A")) return;
+                    redis.setEx(Design.oneOf("a", "b", "c", "d", "e", "f"), Design.uuid());
+                }).atRest("good", () -> orders.get("o") != null).check().text();
+        assertTrue(report.contains("too many ways to renew ids"), report);
+    }
+
     @Test void theClaimThatIsNeverRepairedIsBlamed() {
         Rows<String> revoked = db.table("revoked");
         List<String> tokens = List.of("a", "b", "c");
