@@ -1,4 +1,4 @@
-"""./course lint: checks the files that are newer than these checks; docs/lint.md says for what.
+"""./course lint: checks the files that are newer than these checks; docs/checks.md says for what.
 
 ruff and mypy read Python, javac's own lints and Checkstyle read Java. The older files, listed in EXEMPT, are left alone.
 Lessons are named like Java files but are texts for JShell, so the notebook build checks their code.
@@ -60,7 +60,8 @@ def fetch() -> None:
 STEPS = (
     Step("lint", "installing ruff and mypy (once, for contributors)", lambda: packages.inputs(str(ROOT), REQUIREMENTS),
          (COMMANDS / "mypy").exists, install),
-    Step("lint-java", "fetching Checkstyle (once, for contributors)", lambda: digest(str(ROOT), SETTINGS / "pom.xml"),
+    Step("lint-java", "fetching Checkstyle (once, for contributors)",
+         lambda: digest(str(ROOT), ROOT / "pom.xml", SETTINGS / "pom.xml"),
          lambda: maven.has_all(CHECKSTYLE), fetch),
     compiled_tests.FETCH,
 )
@@ -77,8 +78,9 @@ def new_files(root: Path) -> list[str]:
     for folder, folders, names in os.walk(root):
         here = Path(folder).relative_to(root)
         # A leading slash ties a pattern to the top: https://git-scm.com/docs/gitignore#_pattern_format
-        folders[:] = [name for name in folders
-                      if not ignored & {name, f"/{here / name}"} and not Path(folder, name, "pyvenv.cfg").exists()]
+        if "src" not in here.parts:  # below it, "store" is a package
+            folders[:] = [name for name in folders
+                          if not ignored & {name, f"/{here / name}"} and not Path(folder, name, "pyvenv.cfg").exists()]
         files |= {(here / name).as_posix() for name in names if name.endswith(".py") or name.endswith(".java") and "src" in here.parts}
     return sorted(files - exempt(root))
 
@@ -209,7 +211,7 @@ def run(within: Sequence[Path] = ()) -> tuple[int, int]:
 
 
 def parser() -> Parser:
-    parser = Parser("lint", "check the files that are newer than the checks: docs/lint.md")
+    parser = Parser("lint", "check the files that are newer than the checks: docs/checks.md")
     parser.add_argument("paths", nargs="*", type=Path, metavar="PATH", help="only these files or folders")
     parser.add_argument("--moved", action="store_true", help="first let the list of exempt files follow those that git sees moved")
     return parser

@@ -11,7 +11,6 @@ import distsys.exercise.Interview;
 import distsys.exercise.Interview.Answer;
 import distsys.exercise.Interview.Question;
 import distsys.judge.grade.Trial;
-import distsys.judge.grade.Violation;
 import distsys.model.Draws;
 import distsys.model.Node;
 import distsys.run.Distribution;
@@ -124,7 +123,10 @@ final class Written {
             case CUT, LONG_CUT -> {
                 Duration time = CUT_FROM.plusSeconds(8);
                 write(time, chosen, value(draws));
-                for (int i = 0; i < trial.length(); i++) write(time = time.plusMillis(100 + draws.nextInt(1_500)), other, value(draws));
+                for (int i = 0; i < trial.length(); i++) {
+                    time = time.plusMillis(100 + draws.nextInt(1_500));
+                    write(time, other, value(draws));
+                }
                 yield cut(CUT_FROM, apart, chosen);
             }
         };

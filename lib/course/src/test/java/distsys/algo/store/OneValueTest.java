@@ -44,7 +44,9 @@ class OneValueTest {
         for (var values : shown(c -> c.tell(c.node(0), new Write(1, 7)), c -> {
             c.pause(seconds(20));
             c.tell(c.node(5), new Write(2, 8));
-        })) assertEquals(Collections.nCopies(SERVERS, 8), values);
+        })) {
+            assertEquals(Collections.nCopies(SERVERS, 8), values);
+        }
     }
 
     @Test @DisplayName("shows one of two values everywhere that were written at the same time")
@@ -62,7 +64,9 @@ class OneValueTest {
         for (var values : shown(c -> c.tell(c.node(0), new Write(1, 7)), c -> {
             c.pause(seconds(20));
             c.tell(c.node(5), new Remove(2));
-        })) assertEquals(Collections.nCopies(SERVERS, null), values);
+        })) {
+            assertEquals(Collections.nCopies(SERVERS, null), values);
+        }
     }
 
     @Test @DisplayName("agrees though a server crashes and counts its generations anew")
