@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>distsys</groupId>
   <artifactId>distsys-course</artifactId>
-  <version>0.1.0</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Distributed Systems, Live</name>
   <description>A course of Jupyter notebooks on distributed systems, in Java, and the library that its cells run on.</description>
@@ -17,6 +17,8 @@
   </modules>
 
   <properties>
+    <!-- The course's version, for Java and Python: https://maven.apache.org/guides/mini/guide-maven-ci-friendly.html -->
+    <revision>1.0.0</revision>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- equal sources give an equal jar -->
@@ -24,6 +26,7 @@
     <!-- The course's jar, with the jars that it needs in lib/ beside it: what the kernel and the grader start from. -->
     <assembled>${project.basedir}/../target</assembled>
     <junit.version>6.1.3</junit.version>
+    <checkstyle.version>14.6.0</checkstyle.version>
     <!-- Grading whole classes takes minutes. -DexcludedGroups=full runs that too; -DexcludedGroups=grading,full,slow is quickest. -->
     <excludedGroups>grading,full</excludedGroups>
     <tests.seconds>3600</tests.seconds>
@@ -32,7 +35,7 @@
   <!-- What the modules of lib/ use; each says why. -->
   <dependencyManagement>
     <dependencies>
-      <dependency><groupId>org.dflib.jjava</groupId><artifactId>jjava-jupyter</artifactId><version>1.0-a6</version></dependency>
+      <dependency><groupId>org.dflib.jjava</groupId><artifactId>jjava-jupyter</artifactId><version>1.0-a8</version></dependency>
       <dependency><groupId>org.knowm.xchart</groupId><artifactId>xchart</artifactId><version>4.0.4</version></dependency>
       <dependency>
         <groupId>tech.tablesaw</groupId><artifactId>tablesaw-core</artifactId><version>0.44.4</version>
@@ -84,6 +87,44 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
       </plugins>
     </pluginManagement>
+    <!-- Both wait for verify, so set-up does not download them. -->
+    <plugins>
+      <plugin>
+        <!-- Through Ant, which can read the list of exempt files. ./course lint runs the other linters too: docs/checks.md. -->
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version>
+        <inherited>false</inherited>
+        <dependencies>
+          <dependency>
+            <groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId><version>${checkstyle.version}</version>
+          </dependency>
+        </dependencies>
+        <executions>
+          <execution>
+            <id>lint</id><phase>verify</phase><goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <!-- https://checkstyle.org/anttask.html -->
+                <taskdef resource="com/puppycrawl/tools/checkstyle/ant/checkstyle-ant-task.properties"/>
+                <checkstyle config="tools/lint/checkstyle.xml">
+                  <fileset dir="." includes="lib/*/src/**/*.java,examples/*/src/**/*.java,web/src/**/*.java"
+                           excludesfile="tools/lint/exempt.txt"/>
+                </checkstyle>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- Writes the version into the POMs that ./mvnw install publishes, which other projects could not read otherwise. -->
+        <groupId>org.codehaus.mojo</groupId><artifactId>flatten-maven-plugin</artifactId><version>1.10.2</version>
+        <configuration>
+          <flattenMode>resolveCiFriendliesOnly</flattenMode>
+          <updatePomFile>true</updatePomFile>
+          <outputDirectory>${project.build.directory}</outputDirectory>
+        </configuration>
+        <executions><execution><phase>verify</phase><goals><goal>flatten</goal></goals></execution></executions>
+      </plugin>
+    </plugins>
   </build>
 
   <profiles>

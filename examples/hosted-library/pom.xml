@@ -6,7 +6,7 @@
   <version>1</version>
 
   <properties>
-    <distsys.version>0.1.0</distsys.version>
+    <distsys.version>1.0.0</distsys.version>
     <distsys.jar>${settings.localRepository}/distsys/distsys-engine/${distsys.version}/distsys-engine-${distsys.version}.jar</distsys.jar>
     <!-- The agent puts your code into the page of a failed run. The provider sends SLF4J's output to the run's trace. -->
     <argLine>"-javaagent:${distsys.jar}" -Dslf4j.provider=distsys.hosting.TraceLogging -Dslf4j.internal.verbosity=WARN</argLine>

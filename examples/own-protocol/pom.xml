@@ -6,7 +6,7 @@
   <version>1</version>
 
   <properties>
-    <distsys.version>0.1.0</distsys.version>
+    <distsys.version>1.0.0</distsys.version>
     <distsys.jar>${settings.localRepository}/distsys/distsys-engine/${distsys.version}/distsys-engine-${distsys.version}.jar</distsys.jar>
     <!-- Puts your code into the page of a failed run. Surefire passes this property to the JVM that runs the tests. -->
     <argLine>"-javaagent:${distsys.jar}"</argLine>

@@ -12,7 +12,7 @@ import distsys.algo.counter.*;
 import distsys.algo.counter.Store.*;
 import java.time.Duration;
 
-lesson("00-start-here", "0.1")
+lesson("00-start-here")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: two clients take turns

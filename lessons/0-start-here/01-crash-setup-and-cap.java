@@ -52,7 +52,7 @@ import distsys.algo.cap.Replica.*;
 import distsys.algo.failure.View;
 import java.time.Duration;
 
-lesson("01-crash-setup-and-cap", "0.1")
+lesson("01-crash-setup-and-cap")
 
 // %% [markdown]
 // ## 1 · One seat, sold twice

@@ -24,7 +24,7 @@ import distsys.algo.echo.*;
 import distsys.algo.glomers.*;
 import java.time.Duration;
 
-lesson("02-crash-workbench", "0.1")
+lesson("02-crash-workbench")
 
 // %% [markdown]
 // ## 1 · The same program, tested twice

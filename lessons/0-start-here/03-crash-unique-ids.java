@@ -23,7 +23,7 @@ import distsys.algo.ids.*;
 import distsys.run.Fault;
 import java.time.Duration;
 
-lesson("03-crash-unique-ids", "0.1")
+lesson("03-crash-unique-ids")
 
 // %% [markdown]
 // ## 1 · Order numbers

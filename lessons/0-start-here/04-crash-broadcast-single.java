@@ -14,7 +14,7 @@ import distsys.algo.broadcast.Talk.Digest;          // this one: a trace has a D
 import distsys.run.Fault;
 import java.time.Duration;
 
-lesson("04-crash-broadcast-single", "0.1")
+lesson("04-crash-broadcast-single")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: Ann's value does not survive a power cut

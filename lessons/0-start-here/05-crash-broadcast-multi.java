@@ -25,7 +25,7 @@ import distsys.algo.glomers.BatchingHub;
 import distsys.algo.glomers.Hub;
 import java.time.Duration;
 
-lesson("05-crash-broadcast-multi", "0.1")
+lesson("05-crash-broadcast-multi")
 
 // %% [markdown]
 // ## 1 · One value, a million messages

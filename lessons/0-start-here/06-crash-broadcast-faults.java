@@ -21,7 +21,7 @@ import tech.tablesaw.api.DoubleColumn;
 import tech.tablesaw.api.StringColumn;
 import tech.tablesaw.api.Table;
 
-lesson("06-crash-broadcast-faults", "0.1")
+lesson("06-crash-broadcast-faults")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a flood meets a short partition

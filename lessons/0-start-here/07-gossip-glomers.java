@@ -21,7 +21,7 @@ import static distsys.figures.GlomersFigures.*;
 import distsys.algo.glomers.*;
 import java.time.Duration;
 
-lesson("07-gossip-glomers", "0.1")
+lesson("07-gossip-glomers")
 
 // %% [markdown]
 // ## 1 · Correct, but with nearly twice as many messages as allowed

@@ -14,7 +14,7 @@ import distsys.algo.proxy.*;
 import distsys.model.Machine;
 import distsys.model.Work;
 
-lesson("10-building-blocks", "0.1")
+lesson("10-building-blocks")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the requests that wait for an overloaded server

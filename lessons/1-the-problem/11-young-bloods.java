@@ -12,7 +12,7 @@ import static distsys.figures.YoungBloodsFigures.*;
 import distsys.algo.latency.*;
 import distsys.run.Distribution;
 
-lesson("11-young-bloods", "0.1")
+lesson("11-young-bloods")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: how long ten pages take to load

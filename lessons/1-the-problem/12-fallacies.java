@@ -16,7 +16,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
 
-lesson("12-fallacies", "0.1")
+lesson("12-fallacies")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the same purchase on three networks

@@ -24,7 +24,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.SynchronousQueue;
 
-lesson("13-rpc-and-threads", "0.1")
+lesson("13-rpc-and-threads")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a lost request and a lost response

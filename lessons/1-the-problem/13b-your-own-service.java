@@ -19,7 +19,7 @@ import static distsys.Lab.*;
 import distsys.repairs.*;
 import distsys.service.*;
 
-lesson("13b-your-own-service", "0.1")
+lesson("13b-your-own-service")
 
 // %% [markdown]
 // ## 1 · Write the design down

@@ -16,7 +16,7 @@
 import static distsys.Lab.*;
 import distsys.service.*;
 
-lesson("13c-scratch-pad", "0.1")
+lesson("13c-scratch-pad")
 
 // %% [markdown]
 // ## 1 · The parts

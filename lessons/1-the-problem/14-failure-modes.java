@@ -15,7 +15,7 @@ import distsys.run.Distribution;
 import distsys.run.Fault;
 import java.time.Duration;
 
-lesson("14-failure-modes", "0.1")
+lesson("14-failure-modes")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a crash and a delay, as a third node sees them

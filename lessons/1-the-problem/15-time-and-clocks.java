@@ -12,7 +12,7 @@ import static distsys.figures.ClockFigures.*;
 import distsys.algo.clock.*;
 import distsys.run.Fault;
 
-lesson("15-time-and-clocks", "0.1")
+lesson("15-time-and-clocks")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a question and its answer, with the time that each speaker's watch shows

@@ -16,7 +16,7 @@ import static distsys.Lab.*;
 import static distsys.figures.SnapshotFigures.*;
 import distsys.algo.snapshot.*;
 
-lesson("16-snapshots", "0.1")
+lesson("16-snapshots")
 
 // %% [markdown]
 // ## 1 · How much money is in the bank?

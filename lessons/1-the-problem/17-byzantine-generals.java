@@ -16,7 +16,7 @@ import distsys.figures.GeneralsBoard;
 import distsys.see.Grid;
 import distsys.see.StateTimeline;
 
-lesson("17-byzantine-generals", "0.1")
+lesson("17-byzantine-generals")
 
 // %% tags=["recorded"]
 // Recorded: lieutenants who do as they are told

@@ -12,7 +12,7 @@ import static distsys.figures.ShardPictures.*;
 import distsys.algo.hashing.*;
 import distsys.figures.RingLoads;
 
-lesson("18-consistent-hashing", "0.1")
+lesson("18-consistent-hashing")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: nine customers on three servers

@@ -19,7 +19,7 @@ import distsys.algo.tail.*;
 import distsys.algo.tail.FrontEnd.*;
 import distsys.run.Distribution;
 
-lesson("19-queues-and-tails", "0.1")
+lesson("19-queues-and-tails")
 
 // %% [markdown]
 // ## 1 · A few servers go offline

@@ -11,7 +11,7 @@ import distsys.algo.overload.*;
 import distsys.run.Distribution;
 import distsys.run.Fault;
 
-lesson("19b-overload", "0.1")
+lesson("19b-overload")
 
 // %% tags=["recorded"]
 // Recorded: a database's queue, six seconds after the network was repaired

@@ -18,7 +18,7 @@ import distsys.algo.routing.*;
 import distsys.model.Draws;
 import distsys.model.Keyed;
 
-lesson("19c-load-balancing", "0.1")
+lesson("19c-load-balancing")
 
 // %% [markdown]
 // ## 1 · The most popular server is the broken one

@@ -15,7 +15,7 @@ import distsys.algo.rpc.*;
 import distsys.run.Fault;
 import tech.tablesaw.api.Table;
 
-lesson("19u-wrap-up", "0.1")
+lesson("19u-wrap-up")
 
 // %% [markdown]
 // Messages get lost, a slow server looks like a dead one, clocks disagree, and even a retry can do harm. Let's see how the remedies fit

@@ -16,7 +16,7 @@ import distsys.run.Fault;
 import distsys.run.explore.State;
 import distsys.wild.*;
 
-lesson("20-google-file-system", "0.1")
+lesson("20-google-file-system")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the three replicas as rows of blocks, here after one failed disk write

@@ -12,7 +12,7 @@ import static distsys.figures.MapReduceFigures.*;
 import distsys.algo.mapreduce.*;
 import distsys.run.Fault;
 
-lesson("21-mapreduce", "0.1")
+lesson("21-mapreduce")
 
 // %% jupyter={"source_hidden": true}
 // The opening picture: one machine among sixty is five times slower

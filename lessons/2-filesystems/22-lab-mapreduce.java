@@ -13,7 +13,7 @@ import distsys.algo.mapreduce.*;
 import distsys.algo.mapreduce.Protocol.*;
 import distsys.run.Fault;
 
-lesson("22-lab-mapreduce", "0.1")
+lesson("22-lab-mapreduce")
 
 // %% tags=["recorded"]
 // Recorded: the finished master, when w1 crashes at 22 s

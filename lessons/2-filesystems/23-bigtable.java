@@ -14,7 +14,7 @@ import static distsys.figures.TabletButtons.*;
 import distsys.algo.bigtable.*;
 import distsys.run.Fault;
 
-lesson("23-bigtable", "0.1")
+lesson("23-bigtable")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the architecture, and one write

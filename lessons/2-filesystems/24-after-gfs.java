@@ -14,7 +14,7 @@ import distsys.algo.metadata.*;
 import distsys.run.Fault;
 import distsys.run.explore.State;
 
-lesson("24-after-gfs", "0.1")
+lesson("24-after-gfs")
 
 // %% tags=["recorded"]
 // Recorded: tasks that read small files from GFS

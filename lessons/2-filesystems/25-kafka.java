@@ -18,7 +18,7 @@ import distsys.service.Design;
 import distsys.service.Topic;
 import distsys.wild.*;
 
-lesson("25-kafka", "0.1")
+lesson("25-kafka")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: one log, and two services that read it

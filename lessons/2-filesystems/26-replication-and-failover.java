@@ -19,7 +19,7 @@ import distsys.trace.MessageText;
 import distsys.wild.Redis;
 import distsys.wild.Wild;
 
-lesson("26-replication-and-failover", "0.1")
+lesson("26-replication-and-failover")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a failover that loses a write

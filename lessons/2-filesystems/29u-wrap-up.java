@@ -16,7 +16,7 @@ import distsys.run.Fault;
 import org.knowm.xchart.*;
 import tech.tablesaw.api.Table;
 
-lesson("29u-wrap-up", "0.1")
+lesson("29u-wrap-up")
 
 // %% [markdown]
 // Every system in this unit has to replace a silent server that may still be alive. Here you compare what three of them pay for that, and

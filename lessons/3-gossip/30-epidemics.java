@@ -13,7 +13,7 @@ import distsys.algo.gossip.Sync.Digest;
 import distsys.algo.raft.*;
 import distsys.run.Fault;
 
-lesson("30-epidemics", "0.1")
+lesson("30-epidemics")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: news spreads among a thousand nodes

@@ -15,7 +15,7 @@ import distsys.run.explore.State;
 import distsys.see.StateTimeline;
 import distsys.trace.Span;
 
-lesson("31-swim", "0.1")
+lesson("31-swim")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: one probe, whose direct ping is lost

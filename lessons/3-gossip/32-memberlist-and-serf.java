@@ -15,7 +15,7 @@ import distsys.algo.schema.*;
 import distsys.algo.swim.*;
 import distsys.run.Fault;
 
-lesson("32-memberlist-and-serf", "0.1")
+lesson("32-memberlist-and-serf")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: what each rack says, a minute after the cable is back

@@ -16,7 +16,7 @@ import distsys.algo.swim.Memberlist;
 import distsys.algo.swim.Options;
 import distsys.see.StateTimeline;
 
-lesson("33-lab-global-counter", "0.1")
+lesson("33-lab-global-counter")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: two servers that each keep the greater number

@@ -22,7 +22,7 @@ import distsys.algo.store.OneValue.*;
 import distsys.algo.swim.Memberlist;
 import distsys.algo.swim.Options;
 
-lesson("34-lab-gossip-store", "0.1")
+lesson("34-lab-gossip-store")
 
 // %% [markdown]
 // ## 1 · Servers that disagree forever

@@ -13,7 +13,7 @@ import distsys.algo.swim.Options;
 import org.knowm.xchart.*;
 import tech.tablesaw.api.Table;
 
-lesson("39u-wrap-up", "0.1")
+lesson("39u-wrap-up")
 
 // %% [markdown]
 // You have used random calls to spread values, to report crashes and to count. Here you compare those protocols under the same faults,

@@ -16,7 +16,7 @@ import distsys.run.Fault;
 import distsys.run.explore.*;
 import java.time.Duration;
 
-lesson("40-consensus-and-flp", "0.1")
+lesson("40-consensus-and-flp")
 
 // %% jupyter={"source_hidden": true}
 // The opening picture: a sketch of the run in section 3

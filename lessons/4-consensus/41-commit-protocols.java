@@ -12,7 +12,7 @@ import static distsys.figures.CommitFigures.*;
 import distsys.algo.commit.*;
 import distsys.run.explore.State;
 
-lesson("41-commit-protocols", "0.1")
+lesson("41-commit-protocols")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a sale in which the shop decides without asking

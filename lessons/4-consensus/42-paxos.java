@@ -13,7 +13,7 @@ import distsys.algo.paxos.*;
 import distsys.figures.PaxosWhiteboard;
 import distsys.run.explore.State;
 
-lesson("42-paxos", "0.1")
+lesson("42-paxos")
 
 // %% jupyter={"source_hidden": true}
 // The opening picture: a plain majority vote

@@ -23,7 +23,7 @@ import distsys.see.Shown;
 import distsys.stores.Store;
 import distsys.stores.StoreTable;
 
-lesson("43-paxos-in-practice", "0.1")
+lesson("43-paxos-in-practice")
 
 // %% [markdown]
 // ## 1 · A proven algorithm goes wrong

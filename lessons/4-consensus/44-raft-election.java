@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-lesson("44-raft-election", "0.1")
+lesson("44-raft-election")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: five servers replace a crashed leader

@@ -17,7 +17,7 @@ import distsys.figures.LogPicture.*;
 import distsys.run.Fault;
 import distsys.run.explore.State;
 
-lesson("45-raft-log", "0.1")
+lesson("45-raft-log")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: one write, from Ann’s request to the followers’ commit

@@ -14,7 +14,7 @@ import distsys.algo.raft.*;
 import distsys.algo.register.Register;
 import distsys.algo.replica.RaftReplica;
 
-lesson("45b-raft-as-a-service", "0.1")
+lesson("45b-raft-as-a-service")
 
 // %% jupyter={"source_hidden": true}
 // The opening picture: plain Raft, and one lost response

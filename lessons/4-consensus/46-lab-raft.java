@@ -13,7 +13,7 @@ import distsys.algo.replica.Replica;
 import distsys.algo.replica.Replica.*;
 import distsys.figures.RaftScripts;
 
-lesson("46-lab-raft", "0.1")
+lesson("46-lab-raft")
 
 // %% tags=["recorded"]
 // Recorded: a simplified Raft loses a note

@@ -15,7 +15,7 @@ import distsys.algo.raft.*;
 import distsys.run.Fault;
 import distsys.wild.*;
 
-lesson("47-raft-in-the-wild", "0.1")
+lesson("47-raft-in-the-wild")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the shop's programs depend on a small store

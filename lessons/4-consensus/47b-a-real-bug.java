@@ -13,7 +13,7 @@ import static distsys.wild.figures.RealBugFigures.*;
 import distsys.run.Fault;
 import distsys.wild.*;
 
-lesson("47b-a-real-bug", "0.1")
+lesson("47b-a-real-bug")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: the stale read that this lesson tracks down

@@ -19,7 +19,7 @@ import static distsys.figures.AtomicBroadcastFigures.*;
 import distsys.algo.order.*;
 import distsys.run.Fault;
 
-lesson("48-atomic-broadcast", "0.1")
+lesson("48-atomic-broadcast")
 
 // %% [markdown]
 // ## 1 · Two replicas, two balances

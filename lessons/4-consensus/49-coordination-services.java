@@ -26,7 +26,7 @@ import distsys.service.Playground;
 import distsys.service.Retry;
 import distsys.service.ServicePart;
 
-lesson("49-coordination-services", "0.1")
+lesson("49-coordination-services")
 
 // %% [markdown]
 // ## 1 · A lock with a time limit

@@ -18,7 +18,7 @@ import distsys.run.Fault;
 import org.knowm.xchart.*;
 import tech.tablesaw.api.Table;
 
-lesson("49u-wrap-up", "0.1")
+lesson("49u-wrap-up")
 
 // %% [markdown]
 // You have seen that delays can keep a safe protocol from deciding, that two-phase commit waits for its coordinator, and that Raft

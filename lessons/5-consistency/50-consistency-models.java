@@ -25,7 +25,7 @@ import distsys.trace.History;
 import java.util.*;
 import java.util.function.Supplier;
 
-lesson("50-consistency-models", "0.1")
+lesson("50-consistency-models")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: Bob is sent to the old gate

@@ -26,7 +26,7 @@ import distsys.trace.History;
 import java.util.*;
 import java.util.function.Supplier;
 
-lesson("50b-isolation-levels", "0.1")
+lesson("50b-isolation-levels")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a lost update

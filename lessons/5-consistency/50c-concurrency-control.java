@@ -20,7 +20,7 @@ import distsys.judge.check.Verdict;
 import distsys.judge.check.txn.Isolation;
 import distsys.judge.check.txn.Model;
 
-lesson("50c-concurrency-control", "0.1")
+lesson("50c-concurrency-control")
 
 // %% [markdown]
 // ## 1 · Two healthy servers, and nothing moves

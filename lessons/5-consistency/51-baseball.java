@@ -12,7 +12,7 @@ import static distsys.figures.BaseballFigures.*;
 import distsys.algo.session.*;
 import distsys.run.Fault;
 
-lesson("51-baseball", "0.1")
+lesson("51-baseball")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a fan reads from two replicas

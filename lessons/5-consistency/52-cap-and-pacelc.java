@@ -16,7 +16,7 @@ import distsys.judge.check.map.ModelMap;
 import distsys.judge.check.txn.Model;
 import distsys.trace.History;
 
-lesson("52-cap-and-pacelc", "0.1")
+lesson("52-cap-and-pacelc")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: Asia's dilemma

@@ -22,7 +22,7 @@ import distsys.run.Fault;
 import distsys.see.Matrix;
 import distsys.trace.*;
 
-lesson("53-highly-available-transactions", "0.1")
+lesson("53-highly-available-transactions")
 
 // %% tags=["recorded"]
 // Recorded: the clerk sees half of a transfer

@@ -13,7 +13,7 @@ import static distsys.figures.EntityFigures.*;
 import distsys.algo.commit.TwoPhase;
 import distsys.algo.entity.*;
 
-lesson("54-life-beyond-distributed-transactions", "0.1")
+lesson("54-life-beyond-distributed-transactions")
 
 // %% tags=["recorded"]
 // Recorded: a Cancel overtakes its Reserve

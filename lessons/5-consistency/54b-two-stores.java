@@ -18,7 +18,7 @@ import distsys.service.Rows;
 import distsys.service.Timeout;
 import java.util.function.*;
 
-lesson("54b-two-stores", "0.1")
+lesson("54b-two-stores")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a web server writes a new price to both stores

@@ -12,7 +12,7 @@ import static distsys.figures.EventualConsistencyFigures.*;
 import static distsys.figures.SeatSales.*;
 import distsys.algo.quicksand.*;
 
-lesson("55-eventual-consistency", "0.1")
+lesson("55-eventual-consistency")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: two desks each sell the last seat

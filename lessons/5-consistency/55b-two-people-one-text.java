@@ -21,7 +21,7 @@ import distsys.run.explore.*;
 import distsys.see.Matrix;
 import java.math.BigDecimal;
 
-lesson("55b-two-people-one-text", "0.1")
+lesson("55b-two-people-one-text")
 
 // %% [markdown]
 // ## 1 · Two keystrokes, two texts

@@ -17,7 +17,7 @@ import distsys.algo.dynamo.*;
 import distsys.algo.dynamo.Server.*;
 import distsys.see.Timeline;
 
-lesson("56-dynamo-and-cassandra", "0.1")
+lesson("56-dynamo-and-cassandra")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a cart forks, and is merged again

@@ -21,7 +21,7 @@ import distsys.algo.memcache.Database.*;
 import distsys.run.Fault;
 import distsys.run.explore.State;
 
-lesson("57-memcache", "0.1")
+lesson("57-memcache")
 
 // %% [markdown]
 // ## 1 · Every server did the right thing

@@ -18,7 +18,7 @@ import distsys.algo.spanner.GroupLeader.*;
 import distsys.algo.spanner.Spanserver.Places;
 import distsys.run.Fault;
 
-lesson("58-spanner", "0.1")
+lesson("58-spanner")
 
 // %% jupyter={"source_hidden": true}
 // Drawing: a gift card is spent before it is sold

@@ -18,7 +18,7 @@ import distsys.algo.chain.ChainServer;
 import distsys.algo.chain.ChainServer.*;
 import distsys.judge.check.txn.Model;
 
-lesson("59b-chain-replication", "0.1")
+lesson("59b-chain-replication")
 
 // %% [markdown]
 // ## 1 · The newest copy gives the wrong answer

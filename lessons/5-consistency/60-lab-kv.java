@@ -23,7 +23,7 @@ import distsys.serve.*;
 import distsys.testing.GradedTests;
 import org.junit.jupiter.api.Test;
 
-lesson("60-lab-kv", "0.1")
+lesson("60-lab-kv")
 
 // %% tags=["recorded"]
 // Recorded: the logs of three servers after one order

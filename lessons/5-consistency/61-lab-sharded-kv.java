@@ -19,7 +19,7 @@ import distsys.algo.replica.Calls.*;
 import distsys.algo.shard.*;
 import distsys.algo.shard.Controller.Change;
 
-lesson("61-lab-sharded-kv", "0.1")
+lesson("61-lab-sharded-kv")
 
 // %% [markdown]
 // ## 1 · Two ways to use nine servers

@@ -14,7 +14,7 @@ import distsys.experiment.*;
 import org.knowm.xchart.*;
 import tech.tablesaw.api.*;
 
-lesson("69u-wrap-up", "0.1")
+lesson("69u-wrap-up")
 
 // %% [markdown]
 // Every store in this unit, including your own, either waits for distant replicas or answers without knowing what they hold.

@@ -18,7 +18,7 @@ import distsys.room.*;
 import distsys.algo.raft.Raft;
 import distsys.algo.raft.Role;
 
-lesson("70-reading-room", "0.1")
+lesson("70-reading-room")
 
 // %% [markdown]
 // ## 1 · Two famous papers that seem to disagree

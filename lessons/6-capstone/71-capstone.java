@@ -22,7 +22,7 @@ import distsys.algo.hunt.*;
 import distsys.run.Fault;
 import java.time.Duration;
 
-lesson("71-capstone", "0.1")
+lesson("71-capstone")
 
 // %% [markdown]
 // ## 1 · A thousand tests, all green

@@ -16,7 +16,7 @@ import static distsys.Lab.*;
 import static distsys.incident.Incidents.*;
 import distsys.algo.oncall.*;
 
-lesson("80-missing-orders", "0.1")
+lesson("80-missing-orders")
 
 // %% [markdown] tags=["helper"]
 // ## 1 · How it works

@@ -15,7 +15,7 @@ import static distsys.Lab.*;
 import static distsys.incident.Incidents.*;
 import distsys.algo.oncall.*;
 
-lesson("81-failing-requests", "0.1")
+lesson("81-failing-requests")
 
 // %% [markdown] tags=["helper"]
 // ## 1 · How it works

@@ -15,7 +15,7 @@ import static distsys.Lab.*;
 import static distsys.incident.Incidents.*;
 import distsys.algo.oncall.*;
 
-lesson("82-app-will-not-load", "0.1")
+lesson("82-app-will-not-load")
 
 // %% [markdown] tags=["helper"]
 // ## 1 · How it works

@@ -15,7 +15,7 @@ import static distsys.Lab.*;
 import static distsys.incident.Incidents.*;
 import distsys.algo.oncall.*;
 
-lesson("83-slow-pages", "0.1")
+lesson("83-slow-pages")
 
 // %% [markdown] tags=["helper"]
 // ## 1 · How it works

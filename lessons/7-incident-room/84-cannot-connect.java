@@ -15,7 +15,7 @@ import static distsys.Lab.*;
 import static distsys.incident.Incidents.*;
 import distsys.algo.oncall.*;
 
-lesson("84-cannot-connect", "0.1")
+lesson("84-cannot-connect")
 
 // %% [markdown] tags=["helper"]
 // ## 1 · How it works

@@ -15,7 +15,7 @@ import static distsys.Lab.*;
 import static distsys.incident.Incidents.*;
 import distsys.algo.oncall.*;
 
-lesson("85-failing-writes", "0.1")
+lesson("85-failing-writes")
 
 // %% [markdown] tags=["helper"]
 // ## 1 · How it works

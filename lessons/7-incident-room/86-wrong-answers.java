@@ -15,7 +15,7 @@ import static distsys.Lab.*;
 import static distsys.incident.Incidents.*;
 import distsys.algo.oncall.*;
 
-lesson("86-wrong-answers", "0.1")
+lesson("86-wrong-answers")
 
 // %% [markdown] tags=["helper"]
 // ## 1 · How it works

@@ -15,7 +15,7 @@ import static distsys.Lab.*;
 import static distsys.incident.Incidents.*;
 import distsys.algo.oncall.*;
 
-lesson("87-errors-in-waves", "0.1")
+lesson("87-errors-in-waves")
 
 // %% [markdown] tags=["helper"]
 // ## 1 · How it works

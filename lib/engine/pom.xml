@@ -5,7 +5,7 @@
   <parent>
     <groupId>distsys</groupId>
     <artifactId>distsys-course</artifactId>
-    <version>0.1.0</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>distsys-engine</artifactId>
@@ -27,7 +27,7 @@
     <dependency><groupId>com.github.albfernandez</groupId><artifactId>juniversalchardet</artifactId><optional>true</optional></dependency>
     <!-- a hosted library's log in the trace: TraceLogging -->
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.20</version><optional>true</optional></dependency>
-    <!-- The kernel's extension API. Central holds only this version; the kernel itself comes from PyPI (tools/requirements/). -->
+    <!-- The kernel's extension API, in the version of the kernel that comes from PyPI (tools/requirements/). -->
     <dependency><groupId>org.dflib.jjava</groupId><artifactId>jjava-jupyter</artifactId><scope>provided</scope></dependency>
 
     <dependency>
@@ -49,6 +49,7 @@
     <finalName>distsys-engine</finalName>
     <resources>
       <resource><directory>src/main/resources</directory></resource>
+      <resource><directory>src/main/filtered</directory><filtering>true</filtering></resource>
       <!-- What Shift-Tab shows in a notebook is read from the sources. -->
       <resource><directory>src/main/java</directory><targetPath>META-INF/sources</targetPath></resource>
     </resources>

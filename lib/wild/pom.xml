@@ -5,7 +5,7 @@
   <parent>
     <groupId>distsys</groupId>
     <artifactId>distsys-course</artifactId>
-    <version>0.1.0</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>distsys-wild</artifactId>

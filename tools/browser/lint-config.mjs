@@ -1,4 +1,4 @@
-// ESLint's settings for all of our JavaScript: its recommended rules, and the names that each script may use. See docs/lint.md.
+// ESLint's settings for all of our JavaScript: its recommended rules, and the names that each script may use. See docs/checks.md.
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import js from '@eslint/js';

@@ -4,7 +4,6 @@ import difflib
 import errno
 import importlib
 import os
-import re
 import signal
 import sys
 import traceback
@@ -15,6 +14,7 @@ from .base import locales
 from .base.failure import INTERRUPTED, NO, OUR_FAULT, WRONG_USE, YES, Failure
 from .base.paths import COMMAND, DESK, INSTALLED, LOGS, OURS, ROOT, SHARED, shown
 from .base.process import JAVA_OPTION_VARIABLES
+from .base.release import version
 from .base.say import clear, progress, result
 from .base.verbs import AUDIENCES, AUTHORS, CONTRIBUTORS, VERBS
 from .content import syllabus
@@ -35,12 +35,6 @@ def help_text() -> str:
               *[f"The pages named above are in {ROOT / 'docs'}."] * INSTALLED,
               "Exit codes: 0 yes, 1 no, 2 cannot tell, 64 wrong use, 70 our fault, 130 stopped by Ctrl-C."]
     return "\n".join(lines)
-
-
-def version() -> str:
-    """The course's own version is the first in its pom.xml."""
-    found = re.search(r"<version>([^<]+)</version>", (ROOT / "pom.xml").read_text(encoding="utf-8"))
-    return found[1] if found else "of unknown version"
 
 
 def dispatch(arguments: list[str]) -> int:

@@ -1,6 +1,6 @@
 <?xml version="1.0"?>
 <!DOCTYPE module PUBLIC "-//Checkstyle//DTD Checkstyle Configuration 1.3//EN" "https://checkstyle.org/dtds/configuration_1_3.dtd">
-<!-- What new Java files are checked for: mistakes and what hinders a reader, no matters of taste. docs/lint.md says how. -->
+<!-- What new Java files are checked for: mistakes and what hinders a reader, no matters of taste. docs/checks.md says how. -->
 <module name="Checker">
   <property name="charset" value="UTF-8"/>
   <property name="localeLanguage" value="en"/>

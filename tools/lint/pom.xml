@@ -6,14 +6,16 @@
   <parent>
     <groupId>distsys</groupId>
     <artifactId>distsys-course</artifactId>
-    <version>0.1.0</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>distsys-lint</artifactId>
   <packaging>pom</packaging>
 
   <dependencies>
-    <dependency><groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId><version>14.6.0</version></dependency>
+    <dependency>
+      <groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId><version>${checkstyle.version}</version>
+    </dependency>
     <!-- javac needs this to check examples/hosted-library. -->
     <dependency><groupId>dev.failsafe</groupId><artifactId>failsafe</artifactId><version>3.3.2</version></dependency>
   </dependencies>

@@ -13,7 +13,7 @@
 // %% tags=["setup"]
 import static distsys.Lab.*;
 
-lesson("@NAME@", "@VERSION@")
+lesson("@NAME@")
 
 // %% [markdown]
 // ## 1 · How it works

@@ -1,10 +1,8 @@
 """./course new-lesson: a lesson's skeleton, in the rhythm every lesson keeps."""
 
-import re
-
 from ..base.cli_parser import Parser
 from ..base.failure import WRONG_USE, YES, Failure
-from ..base.paths import COMMAND, ENGINE, LESSONS, OURS, TOOLS, shown
+from ..base.paths import COMMAND, LESSONS, OURS, TOOLS, shown
 from ..base.say import result
 from ..base.steps import write_atomically
 from ..content import lessons
@@ -18,12 +16,6 @@ def parser() -> Parser:
     return parser
 
 
-def version() -> str:
-    """The library's version, as it states it itself to lessons."""
-    source = (ENGINE / "src/main/java/distsys/Lab.java").read_text(encoding="utf-8")
-    return re.search(r'String VERSION = "([^"]+)"', source)[1]
-
-
 def main(arguments: list[str]) -> int:
     name = parser().parse_args(arguments).name
     if not lessons.NAME.fullmatch(name) or OURS and name[0] == "9":
@@ -34,7 +26,7 @@ def main(arguments: list[str]) -> int:
         raise Failure(f"{shown(lesson)} exists already; choose another name.")
     title = name.partition("-")[2].replace("-", " ").capitalize()
     text = TEMPLATE.read_text(encoding="utf-8")
-    for mark, value in {"@NAME@": name, "@NUMBER@": lessons.number_of(name), "@TITLE@": title, "@VERSION@": version()}.items():
+    for mark, value in {"@NAME@": name, "@NUMBER@": lessons.number_of(name), "@TITLE@": title}.items():
         text = text.replace(mark, value)
     write_atomically(lesson, text)
     result(f"{shown(lesson)}: edit it, then {COMMAND} build {name}")

@@ -36,7 +36,7 @@ VERBS = {
         False),
     "test": ("checks.test", "run the tests (--all: what CI runs): docs/checks.md", True),
     "lint": ("checks.lint",
-             "check new files for likely mistakes (a part of test): docs/lint.md", True),
+             "check new files for likely mistakes (a part of test): docs/checks.md", True),
     "check": (
         "workbench.check",
         "judge histories by a consistency model: EDN, JSON lines, etcd and key-value logs",

@@ -10,6 +10,7 @@ from functools import partial
 from pathlib import Path
 
 from ..authoring.run import read
+from ..base import release
 from ..base.failure import Failure
 from ..base.jobs import Job, Result
 from ..base.paths import ENGINE, TOOLS
@@ -63,8 +64,9 @@ def run_example(pom: Path) -> str | None:
     """Returns what went wrong, if anything."""
     artifact.install_one(artifact.ENGINE_NAME, library.ENGINE_JAR, [ENGINE])
     try:
-        maven.run(["-f", str(pom), "-DfailIfNoTests", "test"], f"released-{pom.parent.name}",
-                  "Maven failed")
+        upgrade = f"-Ddistsys.version={release.version()}"  # the changelog's step
+        maven.run(["-f", str(pom), upgrade, "-DfailIfNoTests", "test"],
+                  f"released-{pom.parent.name}", "Maven failed")
     except Failure as failure:
         return str(failure)
     return None

@@ -55,7 +55,7 @@ def is_collapsed(cell: Cell) -> bool:
 
 
 def is_level(cell: Cell) -> bool:
-    """Whether it is a recorded level of "You are the network": docs/levels.md."""
+    """Whether it is a recorded level of "You are the network": docs/touch.md."""
     return text(cell).startswith("// Level:")
 
 

@@ -7,6 +7,7 @@ from pathlib import Path
 from xml.etree import ElementTree
 from xml.sax.saxutils import escape
 
+from ..base import release
 from ..base.cli_parser import Parser
 from ..base.failure import WRONG_USE, YES, Failure
 from ..base.paths import COMMAND, DESK, ENGINE, EXERCISES, NOTEBOOKS, ROOT, STATE, TOOLS, shown
@@ -124,7 +125,7 @@ def with_plugins(pom: str) -> str:
 
 
 def pom_marks(name: str) -> dict[str, str]:
-    return {"@ID@": name, "@VERSION@": artifact.version(), "@JDK@": escape(str(jdk.find().home))}
+    return {"@ID@": name, "@VERSION@": release.version(), "@JDK@": escape(str(jdk.find().home))}
 
 
 def fill(template: str, marks: dict[str, str]) -> str:
@@ -150,7 +151,7 @@ def write(name: str, cells: list[Cell]) -> tuple[Path, str]:
         write_atomically(folder / TESTS / "AnswerTest.java", fill("AnswerTest.java", marks | {"@OWN_TESTS@": own_tests}))
     pom = folder / "pom.xml"
     text = pom.read_text(encoding="utf-8") if pom.exists() else fill("pom.xml", marks)
-    current = re.sub(r"(<distsys\.version>)[^<]*", rf"\g<1>{artifact.version()}", with_plugins(text))
+    current = re.sub(r"(<distsys\.version>)[^<]*", rf"\g<1>{release.version()}", with_plugins(text))
     if not pom.exists() or current != text:
         write_atomically(pom, current)
     return folder, said

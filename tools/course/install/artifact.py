@@ -16,10 +16,10 @@ from pathlib import Path
 
 from ..base.failure import Failure
 from ..base.paths import ASSEMBLED, ENGINE, INSTALLED, LIBRARY, shown
+from ..base.release import version
 from ..base.steps import Step, digest, write_atomically
 from . import library
 
-POM = "{http://maven.apache.org/POM/4.0.0}"
 GROUP = NAME = "distsys"
 ENGINE_NAME, JACKSON = "distsys-engine", "com.fasterxml.jackson.core"
 KINDS = (".pom", ".jar", "-sources.jar")
@@ -49,10 +49,6 @@ def repository() -> Path:
         place = ""
     place = place.strip().replace("${user.home}", str(home()))
     return Path(re.sub(r"\$\{env\.(\w+)\}", lambda name: os.environ.get(name[1], ""), place)) if place else home() / ".m2/repository"
-
-
-def version() -> str:
-    return xml.parse(LIBRARY / "pom.xml").getroot().findtext(f"{POM}parent/{POM}version") or ""
 
 
 def folder(name: str = NAME) -> Path:

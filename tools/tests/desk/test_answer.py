@@ -7,6 +7,7 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
+from course.base import release
 from course.base.failure import Failure
 from course.content.java_text import declarations
 from course.desk import answer
@@ -38,7 +39,7 @@ class Project(unittest.TestCase):
         self.assertNotIn("lesson(", source)
         self.assertNotIn("run the cells", source)
         self.assertEqual(["AnswerTest.java"], [file.name for file in (folder / "src/test").rglob("*.java")])
-        self.assertIn(f"<distsys.version>{artifact.version()}<", (folder / "pom.xml").read_text(encoding="utf-8"))
+        self.assertIn(f"<distsys.version>{release.version()}<", (folder / "pom.xml").read_text(encoding="utf-8"))
         self.assertNotRegex("".join(file.read_text(encoding="utf-8") for file in folder.rglob("*.*") if file.is_file()), "@[A-Z]{2,}@")
 
     def test_no_task_speaks_of_what_only_the_notebook_has(self) -> None:
@@ -54,10 +55,10 @@ class Project(unittest.TestCase):
         old = folder / "src/main/java/LamportClock.java"
         old.rename(old.with_name("Mine.java"))
         pom = folder / "pom.xml"
-        pom.write_text(pom.read_text(encoding="utf-8").replace(f">{artifact.version()}<", ">0.0.1<").replace("<version>1<", "<version>7<"))
+        pom.write_text(pom.read_text(encoding="utf-8").replace(f">{release.version()}<", ">0.0.1<").replace("<version>1<", "<version>7<"))
         answer.write(*answer.find(CLOCK))
         self.assertFalse(old.exists())
-        self.assertIn(f"<distsys.version>{artifact.version()}<", pom.read_text(encoding="utf-8"))
+        self.assertIn(f"<distsys.version>{release.version()}<", pom.read_text(encoding="utf-8"))
         self.assertIn("<version>7<", pom.read_text(encoding="utf-8"))
 
     def test_a_project_of_an_earlier_release_gets_the_plugins_that_it_lacks(self) -> None:

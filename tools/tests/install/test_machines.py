@@ -16,11 +16,11 @@ from unittest import mock
 from urllib.error import URLError
 
 from course import doctor, setup
-from course.base import process
+from course.base import process, release
 from course.base.failure import Failure
 from course.base.paths import ROOT, TOOLS
 from course.desk import answer
-from course.install import artifact, editor, environment, jupyter_settings, kernel
+from course.install import editor, environment, jupyter_settings, kernel
 
 
 class InAFolder(unittest.TestCase):
@@ -64,8 +64,10 @@ class Image(InAFolder):
     def test_its_build_leaves_mavens_repository_alone(self) -> None:
         jar = self.write("home/.m2/repository/mine/mine.jar", "")
         self.write("course", "#!/bin/sh\n").chmod(0o755)
-        subprocess.run(["bash", ROOT / "postBuild"], cwd=self.folder, check=True,
-                       env={"PATH": os.environ["PATH"], "HOME": str(self.folder / "home")})
+        self.write("conda/bin/python", "#!/bin/sh\n").chmod(0o755)
+        subprocess.run(["bash", ROOT / ".binder/postBuild"], cwd=self.folder, check=True,
+                       env={"PATH": os.environ["PATH"], "HOME": str(self.folder / "home"),
+                            "MAMBA_EXE": "true", "NB_PYTHON_PREFIX": str(self.folder / "conda")})
         self.assertTrue(jar.exists())
 
     def test_has_the_real_systems_that_the_course_does_not_download(self) -> None:
@@ -140,7 +142,7 @@ runpy.run_module("wheel_hook")["Library"]().initialize("standard", {})""")
 
     @unittest.skipUnless(shutil.which("git") and (ROOT / ".git").exists(), "this is no checkout")
     def test_its_git_checks_out_scripts_that_bash_can_run(self) -> None:
-        for script in ("course", "mvnw", "postBuild"):
+        for script in ("course", "mvnw", ".binder/postBuild"):
             text = subprocess.check_output(["git", "-c", "core.autocrlf=true", "cat-file", "--filters", f"HEAD:{script}"], cwd=ROOT)
             self.assertNotIn(b"\r", text)
 
@@ -166,7 +168,12 @@ class Maven(InAFolder):
             manual = (ROOT / "examples" / example / "pom.xml").read_text(encoding="utf-8")
             for name, version in answer.plugin_versions().items():
                 self.assertIn(f"<artifactId>{name}</artifactId><version>{version}<", manual)
-            self.assertIn(f"<distsys.version>{artifact.version()}<", manual)
+            self.assertIn(f"<distsys.version>{release.version()}<", manual)
+
+    def test_the_manual_and_the_changelog_name_todays_version(self) -> None:
+        manual = "".join(page.read_text(encoding="utf-8") for page in (ROOT / "docs").glob("*.md"))
+        self.assertEqual(set(re.findall(r"distsys:distsys[\w-]*:([\d.]+)", manual)), {release.version()})
+        self.assertIn(f"\n## {release.version()}\n", (ROOT / "CHANGELOG.md").read_text(encoding="utf-8"))
 
 
 if __name__ == "__main__":

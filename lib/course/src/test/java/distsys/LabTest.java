@@ -131,6 +131,7 @@ class LabTest {
     }
 
     @Test void aLessonSaysThatItIsReady() {
-        assertEquals("15-clocks, library 0.1, ready", Lab.lesson("15-clocks", "0.1"));
+        assertEquals("15-clocks is ready", Lab.lesson("15-clocks"));
+        assertEquals("15-clocks is ready", Lab.lesson("15-clocks", "0.1"));
     }
 }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /**
  * A puzzle in which the player is the network: they deliver messages, fire timers and crash nodes until a claim fails. Each method that
- * sets something returns a changed copy. The manual's levels.md says how to write one.
+ * sets something returns a changed copy. The manual's touch.md says how to write one.
  *
  * <p>Showing a level searches all of its positions, once. It throws an {@link IllegalArgumentException} if there are over 100,000, if the
  * model uses what the board lacks, or if the search contradicts the author.

@@ -53,9 +53,6 @@ public final class Lab {
 
     private Lab() {}
 
-    /** The library's version. */
-    public static final String VERSION = "0.1";
-
     /** A cluster of {@code n} nodes, each made by {@code factory}: {@code cluster(3, Chatter::new)}. */
     public static <N extends Node<?>> Cluster<N> cluster(int n, Supplier<? extends N> factory) {
         return Cluster.of(n, factory);
@@ -350,11 +347,15 @@ public final class Lab {
     /**
      * The first cell of every lesson: tells your progress which lesson you are in.
      *
-     * @param lesson  its name, such as {@code 15-time-and-clocks}
-     * @param version ignored
+     * @param lesson its name, such as {@code 15-time-and-clocks}
      */
-    public static String lesson(String lesson, String version) {
+    public static String lesson(String lesson) {
         Progress.here().lesson(lesson);
-        return lesson + ", library " + VERSION + ", ready";
+        return lesson + " is ready";
+    }
+
+    /** The same, as saved notebooks may write it. The version is ignored. */
+    public static String lesson(String lesson, String version) {
+        return lesson(lesson);
     }
 }

@@ -30,7 +30,7 @@ public final class SelfTest {
         return Checklist.of("This machine and the course")
                 .check("Java", Runtime.version().feature() >= OLDEST_JAVA, javaFound())
                 .check("Kernel", kernel, kernel ? "the course's own: it runs the cells" : "a plain JShell: lessons run, pictures are shown as text. For pictures: " + CourseCommand.of("lab"))
-                .check("Library", true, "version " + Lab.VERSION)
+                .check("Library", true, "version " + distsys.run.Release.version())
                 .check("Memory", memory, memory ? "200 MB or more for Java" : "less than 200 MB for Java: close other notebooks")
                 .check("Simulator", same, same ? "the same seed gave the same run twice" : "the same seed gave two different runs: run " + CourseCommand.of("doctor") + " and report what it prints")
                 .check("Traces", whole, whole ? "a run was written as text and read back, unchanged" : "a run changed when written and read back: please report this")

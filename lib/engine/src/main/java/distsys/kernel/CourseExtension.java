@@ -98,7 +98,7 @@ public final class CourseExtension implements Extension {
     /** {@code %%expectError}: the rest of the cell is meant to fail, and only the error's sentence is shown. */
     private static Object expectError(BaseKernel kernel, String body) {
         try {
-            kernel.evalRaw(body);
+            kernel.evalBuilder(body).resolveMagics().eval();
         } catch (RuntimeException e) {
             System.out.println("as expected: " + e.getMessage());
             return null;

@@ -46,10 +46,9 @@ public final class SavedAnswers {
         return rebased;
     }
 
-    @SuppressWarnings("removal") // we compile against JJava 1.0-a6, which does not have the replacement for evalRaw
     private static Class<?> define(String name, String source, String advice) {
         try {
-            BaseKernel.notebookKernel().evalRaw(source);
+            BaseKernel.notebookKernel().evalBuilder(source).resolveMagics().eval();
         } catch (CellError compilerError) {
             System.err.println(advice);
             throw compilerError;

@@ -53,9 +53,10 @@ final class WarmUp {
     static void run(BaseKernel kernel) {
         ForeignPictures.register(kernel.getRenderer());
         List<String> own = takeDeferred();
-        own.forEach(kernel::evalRaw);
+        own.forEach(source -> kernel.evalBuilder(source).resolveMagics().eval());
         // Each import is compiled, so what the kernel has imported itself is not imported again.
-        kernel.evalRaw(String.join("\n", Imports.lines().stream().filter(line -> own.stream().noneMatch(s -> s.contains(line))).toList()));
+        List<String> imports = Imports.lines().stream().filter(line -> own.stream().noneMatch(s -> s.contains(line))).toList();
+        kernel.evalBuilder(String.join("\n", imports)).resolveMagics().eval();
     }
 
     static boolean isRunningHere() {

@@ -8,6 +8,7 @@ import distsys.algo.replica.Calls.Call;
 import distsys.algo.replica.Calls.Get;
 import distsys.algo.replica.Calls.Put;
 import distsys.algo.replica.Calls.Value;
+import distsys.run.Release;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.List;
@@ -206,7 +207,7 @@ final class Conversation {
         if (!isAuthenticated) return NO_AUTH;
         if (!arguments.isEmpty()) protocol = Integer.parseInt(arguments.getFirst());
         return String.join("\r\n", protocol == 3 ? "%7" : "*14",
-                Resp.bulk("server"), Resp.bulk("distsys"), Resp.bulk("version"), Resp.bulk("0.1.0"),
+                Resp.bulk("server"), Resp.bulk("distsys"), Resp.bulk("version"), Resp.bulk(Release.version()),
                 Resp.bulk("proto"), ":" + protocol, Resp.bulk("id"), ":0", Resp.bulk("mode"), Resp.bulk("standalone"),
                 Resp.bulk("role"), Resp.bulk("master"), Resp.bulk("modules"), "*0");
     }
