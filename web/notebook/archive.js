@@ -80,7 +80,10 @@ async function unpacked(file) {
   if (!checked.length) throw new Refusal('is empty');
   const top = checked.map(entry => WRAPPER.exec(entry.name)?.[0]).find(Boolean) ?? '';
   const skipped = checked.every(entry => entry.name.startsWith(top)) ? top.length : 0;
-  return Promise.all(checked.map(async entry => ({ path: entry.name.slice(skipped), ...stored(await entry.async('uint8array')) })));
+  // A folder with this file is a service's (ServiceFolder.java). Its password and key must not end up in work that is handed in.
+  const services = checked.flatMap(entry => /^(.+\/)distsys-service$/.exec(entry.name)?.[1] ?? []);
+  const wanted = checked.filter(entry => !services.some(folder => entry.name.startsWith(folder)));
+  return Promise.all(wanted.map(async entry => ({ path: entry.name.slice(skipped), ...stored(await entry.async('uint8array')) })));
 }
 
 function progressIn(record) {

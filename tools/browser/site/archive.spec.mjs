@@ -52,6 +52,14 @@ test('after importing an older backup, the page shows both versions of a cell', 
   await poll(async () => (await savedSources(tab)).filter((source) => source.includes(ANSWER))).toEqual([newer]);
 });
 
+test('an import leaves out the secrets of a service', async ({ openTab }) => {
+  const tab = await openTab(pageOf(LESSON));
+  await importZip(tab, zipOf('{"service/distsys-service": "", "service/peers.key": "secret", "my-service/notes.txt": "a design"}'));
+  const stored = JSON.stringify(await records(tab));
+  expect(stored).toContain('my-service/notes.txt');
+  expect(stored).not.toContain('peers.key');
+});
+
 test('downloaded work can be graded and imported',
   { tag: ['@full', '@firefox'] }, async ({ openTab }, testInfo) => {
   const file = testInfo.outputPath('ann.zip'), desk = testInfo.outputPath('desk'), exercises = { '15-lock': { points: 7, of: 9 } };

@@ -27,6 +27,7 @@ LONGEST_NAME, LONGEST_PATH = 230, 700
 OUTSIDE = re.compile(r"^/|^[A-Za-z]:|\\|(^|/)\.\.(/|$)")
 HIDDEN = re.compile(r"(^|/)(\.(?!given/)|__MACOSX/)")
 WRAPPER = re.compile(r"(?!\d-|\.given/)[^/]+/(?=\d-[^/]*/|progress\.json$)")
+SERVICE_MARK = re.compile(r"(.+/)distsys-service")  # see ServiceFolder.java
 PROGRESS = "progress.json"
 IMPORTED = "distsys_imported"  # in a notebook's metadata: the fingerprints of the edited cells that have been imported
 
@@ -39,7 +40,7 @@ def parser() -> Parser:
         "before. Each exercise keeps its better result, and each stage the later version that "
         "passed. Any other file whose name is in use gets “(imported)” added to it. The whole zip "
         "is rejected if it is damaged, has a path outside its folder, or holds more than 200 MB or "
-        "5,000 files.")
+        "5,000 files. A service's folder is left out, since it holds keys.")
     parser.add_argument("file", metavar="FILE.zip", help="what “Download all my work” gave you")
     return parser
 
@@ -73,6 +74,12 @@ def unwrapped(files: dict[str, bytes]) -> dict[str, bytes]:
     top = next((match[0] for path in files if (match := WRAPPER.match(path))), "")
     is_wrapper = all(path.startswith(top) for path in files)
     return {path.removeprefix(top): content for path, content in files.items()} if is_wrapper else files
+
+
+def without_services(files: dict[str, bytes]) -> dict[str, bytes]:
+    """Leaves out the folders of `./course serve`, which have a password and a private key."""
+    folders = tuple(match[1] for path in files if (match := SERVICE_MARK.fullmatch(path)))
+    return {path: content for path, content in files.items() if not path.startswith(folders)}
 
 
 def base_of(notebook: Notebook, given: Notebook | None) -> list[Cell] | None:
@@ -194,7 +201,7 @@ def main(arguments: list[str]) -> int:
     file = Path(parser().parse_args(arguments).file)
     if not file.is_file():
         raise Failure(f"import: there is no file {file}; name the zip that “Download all my work” gave you.", WRONG_USE)
-    files = unwrapped(unpacked(file))
+    files = without_services(unwrapped(unpacked(file)))
     bases = {path: files.pop(path) for path in list(files) if path.startswith(f"{GIVEN.name}/")}
     if not (count := len(files)):
         raise refusal(file, "is empty")

@@ -88,6 +88,12 @@ class ImportTest(unittest.TestCase):
         self.pack({f"./{LESSON}": json.dumps(malformed)})
         self.assertIn("15-time-and-clocks (imported).ipynb", self.run_import().stdout)
 
+    def test_a_services_secrets_stay_out(self):
+        self.pack({"desk/progress.json": '{"version": 1}', "desk/service/distsys-service": "", "desk/service/peers.key": "secret",
+                   "desk/my-service/notes.txt": "a design"})
+        self.assertEqual(self.run_import().stderr, "")
+        self.assertEqual([(self.desk / name).exists() for name in ("service", "my-service/notes.txt")], [False, True])
+
     def test_no_folder_takes_the_place_of_progress_that_is_yet_to_come(self):
         (self.desk / "progress.json").unlink()
         self.pack({"progress.json/a": "", "new.txt": ""})
