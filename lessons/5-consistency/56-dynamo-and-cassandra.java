@@ -951,7 +951,7 @@ timedOut.logBook()
 
 // %% [markdown]
 // Now the same with the real Cassandra: three nodes on your machine, with every key stored on all three. This takes a minute or two and 2
-// GB of memory, and the first run downloads 70 MB. If Cassandra is not available, read the recorded samples. When a request fails, our
+// GB of memory, and the first run downloads it. If Cassandra is not available, read the recorded samples. When a request fails, our
 // client prints a line that begins with `timeout:` or `unavailable:`.
 
 // %% tags=["live"] sample="56-timeout"

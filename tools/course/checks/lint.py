@@ -90,7 +90,7 @@ def said(root: Path, *command: str | Path, on_stderr: bool = False) -> str:
     done = subprocess.run(command, cwd=root, env=without_java_options() | {"LC_ALL": locales.fallback()}, stdin=subprocess.DEVNULL,
                           capture_output=True, text=True, timeout=deadline.remaining())
     if done.returncode not in (0, 1) and not done.stdout:
-        raise Failure(f"{Path(command[0]).name} broke off: {(done.stderr.strip().splitlines() or ['it says nothing'])[-1]}")
+        raise Failure(f"{Path(command[0]).name} crashed: {(done.stderr.strip().splitlines() or ['it says nothing'])[-1]}")
     return done.stderr if on_stderr else done.stdout
 
 
@@ -127,7 +127,7 @@ def javac(root: Path, files: list[str]) -> Iterator[Finding]:
     for file, line, rule, sentence in re.findall(r"^(\S.*\.java):(\d+): (?:error|warning): (?:\[([\w-]+)\] )?(.*)", words, re.M):
         yield Finding(file, int(line), rule or "javac", sentence)
     if without_place := re.search(r"^error: .*", words, re.M):
-        raise Failure(f"javac broke off: {without_place[0]}")
+        raise Failure(f"javac crashed: {without_place[0]}")
 
 
 def checkstyle(root: Path, files: list[str]) -> Iterator[Finding]:

@@ -23,8 +23,8 @@ th{font-weight:500;color:#5f6673;text-align:left}th,td{padding:5px 12px 5px 0;ve
 pre{font:12px/1.45 Menlo,Consolas,monospace;margin:6px 0}
 pre span{display:block;min-height:1.45em;padding-left:4ch}pre i{display:inline-block;width:3ch;margin-left:-4ch;margin-right:1ch;
 color:#5f6673;font-style:normal;text-align:right;user-select:none}.given{color:#5f6673}"""
-NO_PROOF = ("Alike is not copied: short answers have few ways to be right, and students may have been allowed to work together. "
-            "Read the texts before you speak with anybody. Names, comments and what all were given do not count.")
+NO_PROOF = ("Similar answers need not be copied: short answers have few ways to be right, and students may have been allowed "
+            "to work together. Read the answers before you speak to anyone. Names, comments and the starter code are ignored.")
 
 
 @dataclass(frozen=True)
@@ -102,7 +102,7 @@ def sides(pair: Pair) -> str:
 def summary(pair: Pair) -> str:
     return (f"<b>{percent(pair.similarity)}</b> {escape(pair.first.name)} · {escape(pair.second.name)} "
             f"<small>({percent(pair.of_first)} of the first text, {percent(pair.of_second)} of the second; "
-            f"{pair.same_lines} of {counted(len(pair.first.own), 'line')} to the letter)</small>")
+            f"{pair.same_lines} of {counted(len(pair.first.own), 'line')} identical)</small>")
 
 
 def table(title: str, pairs: list[Pair]) -> str:
@@ -117,8 +117,9 @@ def exercise_page(exercise: Exercise) -> str:
     size = exercise.sizes[len(exercise.sizes) // 2] if exercise.sizes else 0
     body = [f"<p>{NO_PROOF}</p><p>{counted(exercise.compared, 'pair')} of students compared. "
             f"<b>Nine of ten are at most {percent(exercise.usual)} alike</b>: what stands out is far above that. "
-            f"Half of the answers have at most {size} tokens of their own, as JPlag counts; the fewer there are, the more does one equal "
-            "line weigh.</p><p>What both have, but for names, has one colour and letter; it may begin within a line. Grey was given.</p>",
+            f"Half of the answers have at most {size} tokens of their own, as JPlag counts; the fewer there are, the more each equal "
+            "line counts.</p><p>Passages that match, apart from names, share a colour and a letter, and may begin within a line. "
+            "The starter code is grey.</p>",
             table("Like what is public", [pair for pair in exercise.pairs if pair.public]),
             table("Like each other", [pair for pair in exercise.pairs if not pair.public])]
     if exercise.untouched:
