@@ -130,9 +130,9 @@ reveal(question, "" + Stream.of(paused, timedOut,
 //
 // ### The bug report
 //
-// A failing run makes a good bug report, because a colleague can check each arrow against the real code. `save("bug.png")` writes the
-// picture. `mermaid()` gives it in Mermaid, a text format for diagrams: paste that into a code block marked `mermaid`, and GitHub or GitLab
-// draws it.
+// A failing run makes a good bug report, because a colleague can check each arrow against the real code. `mermaid()` gives it in
+// Mermaid, a text format for diagrams: paste that into a code block marked `mermaid`, and GitHub or GitLab draws it. If you have installed
+// the course, `save("bug.png")` also writes the picture.
 
 // %%
 System.out.print(timedOut.mermaid());

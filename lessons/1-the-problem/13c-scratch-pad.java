@@ -61,7 +61,7 @@ verdict
 // %% [markdown]
 // ## 4 · The report
 //
-// Paste this into a code block marked `mermaid`, in an issue or a pull request.
+// Paste this into an issue or a pull request. A failing run is a diagram, so put it into a code block marked `mermaid`.
 
 // %%
 System.out.print(verdict.fails() ? verdict.mermaid() : verdict.text());

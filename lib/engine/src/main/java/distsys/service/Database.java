@@ -76,13 +76,16 @@ public final class Database extends ServicePart {
         if (transactions.putIfAbsent(name, open) != null) {
             throw new Refusal("transactions cannot be nested", "remove the inner one");
         }
+        boolean isCommitting = false;
         try {
             T result = body.get();
             open.requireAlive();
+            isCommitting = true;
             call("COMMIT", data -> new Statement(data, open.hasSnapshot).commit());
             return result;
         } catch (RuntimeException failure) {
-            rollBack(Kind.SAFE);
+            // A COMMIT that has timed out cannot be taken back. The client drops the connection.
+            rollBack(isCommitting ? Kind.SILENT : Kind.SAFE);
             throw failure;
         } finally {
             transactions.remove(name);

@@ -51,7 +51,8 @@ final class Search {
     private static final int MOST_STEPS = 200, MOST_AFTER_EXPIRY = 5_000;
 
     private static final String IDLE = ". A worker is idle only if a round changes nothing, or if "
-            + "it waits before it has taken a job, begun a transaction or made a lasting change";
+            + "it waits before it has taken a job, begun a transaction or made a lasting change. "
+            + "For a periodic job that always writes, add one or two handlers with once(…)";
 
     private final Design design;
     private final Moves moves;

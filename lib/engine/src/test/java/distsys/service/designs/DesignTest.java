@@ -222,6 +222,19 @@ class DesignTest {
         assertTrue(report.contains("too many ways to renew ids"), report);
     }
 
+    @Test void noRollbackFollowsACommitThatTimedOut() {
+        Rows<String> orders = db.table("orders");
+        String report = new Design().once("A", () -> {
+            try {
+                db.transaction(() -> orders.put("o", "paid"));
+            } catch (Timeout _) {
+                redis.set("o", "failed");
+            }
+        }).atRest("one outcome", () -> orders.get("o") == null || redis.get("o") == null)
+                .check().text();
+        assertTrue(report.contains("COMMIT") && !report.contains("ROLLBACK"), report);
+    }
+
     @Test void theClaimThatIsNeverRepairedIsBlamed() {
         Rows<String> revoked = db.table("revoked");
         List<String> tokens = List.of("a", "b", "c");
