@@ -75,6 +75,13 @@ test('a problem that is missed without a kernel comes back in the next day’s r
   await expect(answer).toHaveText('Mine');
 });
 
+test('typing is noted as where the learner left off, without a kernel', async ({ page, lab }) => {
+  lab.write('progress.json', { version: 1 });
+  await lab.showWithoutKernel(PATH);
+  await write(cellWith(page, 'class MyCount'), '// half an answer');
+  await expect.poll(() => lab.read('progress.json').lessons?.['00-start-here']?.typedAt).toMatch(/^\d{4}-/);
+});
+
 test('a lesson opens with its pictures and its route, without a kernel', async ({ page, lab }) => {
   const foreign = { output_type: 'display_data', metadata: {}, data: { 'text/html': 'Imported<script>window.hasRun = true</script>' } };
   lab.write(PATH, { ...lesson, cells: lesson.cells.with(1, { ...lesson.cells[1], outputs: [foreign] }) });

@@ -127,8 +127,12 @@ def solved(exercise: Part) -> bool:
 
 
 def place(progress: Part, lessons: list[Lesson], desk: Path) -> Part | None:
-    """The cell that ran last of all. Run All ends beyond the core, so then it is the first task that remains of the core."""
-    places = [(str(own["at"]), lesson, own) for lesson in lessons if "at" in (own := noted(progress, lesson, lessons))]
+    """The last cell that ran in the lesson that was last run or typed in.
+
+    Run All ends beyond the core. Then, or if no cell has run, it is the first task that remains of the core.
+    """
+    places = [(str(own[field]), lesson, own) for lesson in lessons for own in [noted(progress, lesson, lessons)]
+              for field in ("at", "typedAt") if field in own]
     if not places:
         return None
     at, lesson, own = max(places, key=lambda each: each[0])
@@ -137,7 +141,7 @@ def place(progress: Part, lessons: list[Lesson], desk: Path) -> Part | None:
         notebook = lesson.notebook  # it was moved since
     heading, cell = contents.find(desk / notebook, str(own.get("cell", "")))
     state, found = standing(progress, lesson, lessons), contents.cells(desk / notebook)
-    if state["remaining"] and not state["done"] and cell in contents.past_the_core(found):
+    if state["remaining"] and not state["done"] and ("at" not in own or cell in contents.past_the_core(found)):
         task = state["remaining"][0]["cell"]
         heading, cell = next(((above, task) for one, above in contents.headings(found) if one.identity == task), (heading, cell))
     return {"lesson": lesson.name, "title": lesson.title, "notebook": notebook, "heading": heading, "cell": cell, "at": at}
@@ -201,7 +205,8 @@ def text(all_of_it: Part) -> str:
         lines += [f"    {exercise['exercise']:<{width}}{earned(exercise)}" + ("" if exercise["core"] else " (optional)")
                   for exercise in lesson["exercises"]]
         if all(map(solved, lesson["exercises"])):  # otherwise the lines above show what is left
-            lines += [f"    still to guess: {task['name']}" if task["kind"] == "guess" else "    still to do: run the last cell"
+            ending = "try the problems" if lesson["problems"] else "run the last cell"
+            lines += [f"    still to guess: {task['name']}" if task["kind"] == "guess" else f"    still to do: {ending}"
                       for task in lesson["remaining"]]
     if all_of_it["levels"]:
         lines += ["", f"Levels solved: {', '.join(all_of_it['levels'])}"]

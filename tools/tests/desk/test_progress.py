@@ -145,6 +145,10 @@ class WhatIsDone(Desk):
             noted = {"lessons": {lesson.name: {"cell": cell.first_line, "at": "2026-12-21T14:55:07Z"}}}
             self.assertEqual(progress.overview(noted, [lesson], NOTEBOOKS)["where"]["cell"], wanted)
 
+    def test_typing_counts_as_where_one_was(self) -> None:
+        self.write(lessons={"31-swim": {"at": "2026-12-21T14:55:07Z"}, "15-clocks": {"typedAt": "2026-12-21T15:00:00.000Z"}})
+        self.assertEqual((self.overview()["where"]["lesson"], self.overview()["next"]["lesson"]), ("15-clocks", "15-clocks"))
+
     def test_after_the_last_lesson_come_those_that_were_left_out(self) -> None:
         self.write(lessons={"31-swim": {"at": "2026-12-21T14:55:07Z"}}, exercises={"31-belief": FULL})
         self.assertEqual(self.overview()["next"]["lesson"], "07-glomers")

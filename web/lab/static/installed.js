@@ -10,6 +10,7 @@ import { runPrerequisites } from './prerequisites.js';
 import { showForReading } from './reading.js';
 import { useServer } from './remaining.js';
 import { addReview } from './review-tab.js';
+import { noteTyping } from './typing.js';
 import { hideOutputsUntil } from './withheld.js';
 
 const SETUP = {
@@ -83,6 +84,7 @@ export async function prepare(shared, paths) {
     if (!PageConfig.getOption('hubPrefix')) warnWithoutDialog(services.app, Signal);
     useServer(course);
     course.facts = keepFacts(course, desk);
+    noteTyping(services.tracker, course);
     addReview(services, course, Widget);
     addCoursePanel(services, course, { LabIcon, NotebookActions, Widget });
     const prerequisitesOf = runPrerequisites(services.tracker, course, CodeCell, { Dialog, Widget });
