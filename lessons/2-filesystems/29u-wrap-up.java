@@ -163,7 +163,8 @@ plot
 //
 // These problems carry no points, and you may skip any of them. What you miss comes back in your review.
 // This wrap-up counts as done once you
-// have <!-- in a notebook -->tried them all, or run its last cell.<!-- on the page: tried them all. -->
+// have <!-- in a notebook -->tried them all. To skip them, click the last one's
+// title and press Shift-Enter.<!-- on the page: tried them all. -->
 
 // %% tags=["recorded"]
 // Problem: Break the failover

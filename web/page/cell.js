@@ -89,7 +89,7 @@ export class Cell {
     this.editor?.show(source);
     this.openEditor();
     this.lesson.markStale();
-    this.status.textContent = 'This is the code that you saved.';
+    this.status.textContent = 'This is the code that you saved. Run it to see its own result.';
   }
 
   resetIfConfirmed() {

@@ -95,7 +95,7 @@ test('the front page leads back to the last section, with the code and the writt
   await page.goto('./');
   await page.getByText('Continue where you left off').click();
   await expect(page).toHaveURL(/in-your-own-words$/);
-  await expect(statusOf(exercise)).toHaveText('This is the code that you saved.');
+  await expect(statusOf(exercise)).toHaveText('This is the code that you saved. Run it to see its own result.');
   await expect(exercise).toContainText('return 2 * 2;');
   await expect(page.getByLabel('Your answer')).toHaveValue(answer);
   await expect(cellOf(page, 'grade("00-first'), 'the check').toBeHidden();

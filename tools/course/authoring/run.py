@@ -19,7 +19,8 @@ if TYPE_CHECKING:
 
 def parser() -> Parser:
     parser = Parser("run", "execute notebooks without a browser (outputs are not written) and say what failed, where")
-    parser.add_argument("notebooks", nargs="*", metavar="NOTEBOOK", help="a path or a name like 15-time-and-clocks; default: all")
+    parser.add_argument("notebooks", nargs="*", metavar="NOTEBOOK",
+                        help="a path, or the name of one of the course's own lessons, such as 15-time-and-clocks; default: all of those")
     parser.add_argument("--json", action="store_true", help="print one JSON line a notebook")
     return parser
 

@@ -88,9 +88,9 @@ public final class SplitVotesExercise extends FigureExercise {
                 Point low = rows.get(i - 1), high = rows.get(i);
                 if (low.share() <= TOLERABLE || high.share() > TOLERABLE) continue;
                 String between = "between " + low.setting() + " and " + high.setting() + " ms";
-                found.put(name, "For " + name + ", it lies " + between + ".");
+                found.put(name, "For " + name + ", your runs put it " + between + ".");
                 if (high.setting() <= CLOSE * low.setting()) return;
-                nearest = "It lies " + between + ", which are more than 25% apart.";
+                nearest = "Your runs put it " + between + ", which are more than 25% apart.";
             }
             throw broken("not-pinned", "The range for cluster " + name + " is not pinned down.",
                     nearest);
