@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Order;
 public final class SplitVotesExercise extends FigureExercise {
 
     private static final int SERVERS = 5;
-    private static final double TOLERABLE = 0.1 + ROUNDING, CLOSE = 1.25;
+    private static final double TOLERABLE = 0.1, CLOSE = 1.25;
 
     public SplitVotesExercise() {
         super(new Columns("cluster", "range", "split", 1));
@@ -86,7 +86,10 @@ public final class SplitVotesExercise extends FigureExercise {
             String nearest = "No range has more than 10%, with at most 10% at the next wider one.";
             for (int i = 1; i < rows.size(); i++) {
                 Point low = rows.get(i - 1), high = rows.get(i);
-                if (low.share() <= TOLERABLE || high.share() > TOLERABLE) continue;
+                // Exactly 10% counts on both sides, since a mean may be rounded either way.
+                if (low.share() < TOLERABLE - ROUNDING || high.share() > TOLERABLE + ROUNDING) {
+                    continue;
+                }
                 String between = "between " + low.setting() + " and " + high.setting() + " ms";
                 found.put(name, "For " + name + ", your runs put it " + between + ".");
                 if (high.setting() <= CLOSE * low.setting()) return;
