@@ -50,9 +50,11 @@ def remove_stale_resources() -> None:
     """Maven never removes its copy of a resource that was deleted, and the class path would still find it."""
     for module in MODULES:
         for side, copies in (("main", module / "target/classes"), ("test", module / "target/test-classes")):
-            originals = module / "src" / side / "resources"
+            originals = [module / "src" / side / name for name in ("resources", "filtered")]
             for copy in (copies / "distsys").rglob("*"):
-                if copy.suffix != ".class" and copy.is_file() and not (originals / copy.relative_to(copies)).exists():
+                if copy.suffix == ".class" or not copy.is_file():
+                    continue
+                if not any((folder / copy.relative_to(copies)).exists() for folder in originals):
                     copy.unlink(missing_ok=True)
 
 

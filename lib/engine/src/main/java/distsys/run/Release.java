@@ -12,7 +12,7 @@ public final class Release {
 
     /** Such as {@code 1.0.0}. The build copies it from {@code pom.xml}. */
     public static String version() {
-        try (InputStream in = Release.class.getResourceAsStream("/META-INF/distsys-version.txt")) {
+        try (InputStream in = Release.class.getResourceAsStream("version.txt")) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -4,9 +4,9 @@ import distsys.service.Design.Claim;
 import distsys.service.Design.Role;
 import distsys.service.Moves.Move;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +22,7 @@ final class Claims {
     /** Of the locks that one round of a worker may have to wait for. */
     private static final int MOST_LOCKS = 3;
 
-    /** What a round in search of a repair costs of the budget, and how many are free. */
+    /** How many states of the budget a round of repair costs, and how many rounds are free. */
     private static final int STATES_PER_ROUND = 50, FREE_ROUNDS = 1_000;
 
     /** A claim is broken, and the workers can go on in too many ways to tell if they repair it. */
@@ -30,19 +30,22 @@ final class Claims {
         private static final long serialVersionUID = 1;
 
         TooManyRounds() {
-            super("a claim is broken, and there are too many ways to renew ids to tell whether "
-                    + "a worker would repair it");
+            super("a claim is broken, and there are too many ways for keys to expire to tell "
+                    + "whether a worker would repair it");
         }
     }
 
     /** The first claim that is broken, by its place among the design's. */
     private record Broken(int place, String sentence) {}
 
+    /** @param locks how many may expire before it */
+    private record Round(World from, int locks) {}
+
     private final Design design;
     private final Moves moves;
     private final Map<Store, Optional<Broken>> always = new HashMap<>(), atRest = new HashMap<>();
     private final Map<World, Boolean> idle = new HashMap<>();
-    private final Map<World, List<World>> afterOneRound = new HashMap<>();
+    private final Map<Round, List<World>> afterOneRound = new HashMap<>();
     private int repairRounds;
 
     Claims(Moves moves) {
@@ -150,51 +153,64 @@ final class Claims {
      */
     private boolean isRepairedLater(World world, Broken first) {
         long rounds = Ids.count(world.store().withoutSessions().text());
-        Predicate<World> isMended = later ->
-                brokenAtRest(later).filter(broken -> broken.place() <= first.place()).isEmpty();
-        return reached(world, rounds).stream().anyMatch(later -> brokenAtRest(later).isEmpty()
-                || isMended.test(later) && reached(later, rounds).stream().allMatch(isMended));
+        Predicate<World> isSound = later -> brokenAtRest(later).isEmpty();
+        Predicate<World> isStillBroken = later ->
+                brokenAtRest(later).filter(broken -> broken.place() <= first.place()).isPresent();
+        // Most repairs wait for one lock, and then the many sets of keys need not be tried.
+        return reaches(world, Math.min(rounds, 1), 1, isSound)
+                || reaches(world, rounds, MOST_LOCKS, isSound.or(later ->
+                        !reaches(later, rounds, MOST_LOCKS, isStillBroken)));
     }
 
-    private Set<World> reached(World world, long rounds) {
-        var all = new LinkedHashSet<>(List.of(world));
+    /** Whether this world is wanted, or one that the workers reach within so many rounds. */
+    private boolean reaches(World world, long rounds, int locks, Predicate<World> isWanted) {
+        if (isWanted.test(world)) return true;
+        var seen = new HashSet<>(List.of(world));
         List<World> latest = List.of(world);
         for (long round = 0; round < rounds && !latest.isEmpty(); round++) {
             var next = new ArrayList<World>();
             for (World one : latest) {
-                for (World later : afterOneRound.computeIfAbsent(one, this::afterOneRound)) {
-                    if (all.add(later)) next.add(later);
+                for (World later : afterOneRound.computeIfAbsent(new Round(one, locks),
+                        this::afterOneRound)) {
+                    if (!seen.add(later)) continue;
+                    if (isWanted.test(later)) return true;
+                    next.add(later);
                 }
             }
             latest = next;
         }
-        return all;
+        return false;
     }
 
     /**
      * Any worker has its turn, perhaps once some locks have expired. An expiry is no repair, so
      * none may mend a claim, and each key gets its old value back after the round.
      */
-    private List<World> afterOneRound(World world) {
+    private List<World> afterOneRound(Round round) {
+        World world = round.from();
         var after = new ArrayList<World>();
         for (int who : workers(world)) {
             var changedWithout = new HashMap<Set<Store.Key>, Set<Store.Key>>();
-            for (List<Store.Key> locks : subsets(design.expiring(world.store()))) {
+            for (List<Store.Key> locks : subsets(design.expiring(world.store()), round.locks())) {
                 List<World> ends = endsWithout(locks, world, who);
                 var changed = new HashSet<Store.Key>();
                 ends.forEach(end -> changed.addAll(end.store().keysUnlike(world.store())));
                 changedWithout.put(Set.copyOf(locks), changed);
-                // A key is no lock if its expiry only keeps the worker from doing something.
-                boolean areLocks = locks.stream().noneMatch(lock -> {
-                    var others = new HashSet<>(locks);
-                    others.remove(lock);
-                    Set<Store.Key> usual = changedWithout.get(others);
-                    return usual.size() > changed.size() && usual.containsAll(changed);
+                // A key is data, and no lock, if its expiry only spares it from being renewed.
+                boolean hasData = locks.stream().anyMatch(key -> {
+                    Set<Store.Key> usual = changedWithout.get(without(key, locks));
+                    return usual.contains(key) && changed.equals(without(key, usual));
                 });
-                if (areLocks) after.addAll(ends);
+                if (!hasData) after.addAll(ends);
             }
         }
         return after;
+    }
+
+    private static Set<Store.Key> without(Store.Key key, Collection<Store.Key> keys) {
+        var others = new HashSet<>(keys);
+        others.remove(key);
+        return others;
     }
 
     private List<World> endsWithout(List<Store.Key> locks, World world, int who) {
@@ -212,10 +228,10 @@ final class Claims {
         return ends;
     }
 
-    private static List<List<Store.Key>> subsets(List<Store.Key> keys) {
+    private static List<List<Store.Key>> subsets(List<Store.Key> keys, int most) {
         var all = new ArrayList<List<Store.Key>>(List.of(List.of()));
         for (Store.Key key : keys) {
-            all.addAll(all.stream().filter(some -> some.size() < MOST_LOCKS)
+            all.addAll(all.stream().filter(some -> some.size() < most)
                     .map(some -> Stream.concat(some.stream(), Stream.of(key)).toList()).toList());
         }
         return all;

@@ -124,7 +124,12 @@ final class PlayStates implements States {
     private Map<Button, State> next(State state) {
         World world = state.last().to();
         var next = new LinkedHashMap<Button, State>();
-        if (claims.failure(world).isPresent()) return next;
+        try {
+            if (claims.failure(world).isPresent()) return next;
+        } catch (Claims.TooManyRounds limit) {
+            throw new IllegalArgumentException(
+                    "This design is too large to play: " + limit.getMessage() + ".");
+        }
         for (Move move : moves.from(world, state.faults() < design.mostFaults())) {
             Button button = button(move);
             for (int option = 2; next.containsKey(button); option++) {

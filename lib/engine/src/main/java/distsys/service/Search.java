@@ -52,7 +52,7 @@ final class Search {
 
     private static final String IDLE = ". A worker is idle only if a round changes nothing, or if "
             + "it waits before it has taken a job, begun a transaction or made a lasting change. "
-            + "For a periodic job that always writes, add one or two handlers with once(…)";
+            + "If it is a periodic job that always writes, replace worker(…) with once(…)";
 
     private final Design design;
     private final Moves moves;

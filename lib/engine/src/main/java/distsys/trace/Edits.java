@@ -60,10 +60,10 @@ public final class Edits {
 
     /** @throws IllegalArgumentException if this library cannot read that version of the format */
     static void requireKnown(String version) {
-        if (!isKnown(version)) {
-            throw new IllegalArgumentException(
-                    "this trace is in a newer format; update the course to open it");
-        }
+        if (isKnown(version)) return;
+        throw new IllegalArgumentException(version.matches("\\d+")
+                ? "this trace is in a newer format; update the course to open it"
+                : "this trace is damaged: its format has no version number");
     }
 
     /** The version of the format that is needed to read what has been written. */

@@ -219,7 +219,23 @@ class DesignTest {
                     if (!redis.setNxEx("lock", "A")) return;
                     redis.setEx(Design.oneOf("a", "b", "c", "d", "e", "f"), Design.uuid());
                 }).atRest("good", () -> orders.get("o") != null).check().text();
-        assertTrue(report.contains("too many ways to renew ids"), report);
+        assertTrue(report.contains("too many ways for keys to expire"), report);
+    }
+
+    @Test void aLockMayMakeAWorkerChangeLess() {
+        new Design().faults(0).given(() -> {
+            String id = Design.uuid();
+            List.of("a", "c").forEach(name -> redis.setEx(name, id));
+            List.of("lock", "split").forEach(name -> redis.setEx(name, "A"));
+        }).worker("A", () -> {
+            if (!redis.setNxEx("lock", "A")) return;
+            boolean splits = redis.setNxEx("split", "A");
+            if (!(redis.get("a") instanceof String old) || !old.equals(redis.get("c"))) return;
+            String id = Design.uuid();
+            redis.setEx("a", id);
+            if (!splits) redis.setEx("c", id);
+        }).atRest("differ", () -> redis.get("a") == null || !redis.get("a").equals(redis.get("c")))
+                .check().orThrow();
     }
 
     @Test void noRollbackFollowsACommitThatTimedOut() {
