@@ -58,7 +58,7 @@ const positionOn = (route, name) => route.stops.findIndex(stop => stop === name 
 export function overview(saved, lessons, routes) {
   const progress = withMoves(withTicks(saved), lessons);
   const all = lessons.map(lesson => standing(progress, lesson));
-  const at = ({ lesson }) => String(part(part(progress, 'lessons'), lesson).at ?? '');
+  const at = ({ lesson }) => ['at', 'typedAt'].map(field => String(part(part(progress, 'lessons'), lesson)[field] ?? '')).sort()[1];
   const where = all.reduce((latest, one) => at(one) > (latest ? at(latest) : '') ? one : latest, null);
   const route = routes.find(one => progress.route ? one.id === progress.route : positionOn(one, where?.lesson) >= 0) ?? routes[0];
   const stops = route.stops.map(name => all.find(one => one.lesson === name)), from = Math.max(0, positionOn(route, where?.lesson));

@@ -56,7 +56,7 @@ export const progress = () => facts.read();
 export async function standing(route) {
   const all = await progress();
   const { where, ...rest } = overview(route ? { ...all, route } : all, settings.lessons, settings.routes);
-  return { ...rest, where: where && { ...where, at: String(all.lessons[where.lesson].at) } };
+  return { ...rest, where: where && { ...where, at: String(all.lessons[where.lesson].at ?? all.lessons[where.lesson].typedAt) } };
 }
 
 /** `change(text)` returns the new text. The lock is that of files.js. */

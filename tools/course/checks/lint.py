@@ -127,7 +127,7 @@ def javac(root: Path, files: list[str]) -> Iterator[Finding]:
     for file, line, rule, sentence in re.findall(r"^(\S.*\.java):(\d+): (?:error|warning): (?:\[([\w-]+)\] )?(.*)", words, re.M):
         yield Finding(file, int(line), rule or "javac", sentence)
     if without_place := re.search(r"^error: .*", words, re.M):
-        raise Failure(f"javac crashed: {without_place[0]}")
+        raise Failure(f"javac failed: {without_place[0]}")
 
 
 def checkstyle(root: Path, files: list[str]) -> Iterator[Finding]:

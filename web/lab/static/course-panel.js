@@ -1,6 +1,8 @@
 // The course in the left sidebar: the route, what is done, and where to continue. It needs no kernel.
 import { goTo } from './anchors.js';
 import { element } from './element.js';
+import { sourceOf } from './exercise-cells.js';
+import { GRADED } from './exercise-task.js';
 import { lessonTitle } from './titles.js';
 
 const ICON = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24" width="16"><path class="jp-icon3" fill="#616161"
@@ -89,7 +91,10 @@ class CoursePanel {
     const { next, where } = await this.course.standing(), panel = next && await this.open(next);
     if (!panel || where?.lesson !== next.lesson || !where.cell) return;
     await panel.revealed;
-    goTo(panel.content, where.cell);
+    // An exercise's check is hidden, so show the answer above it.
+    const cells = panel.content.widgets, at = cells.findIndex(({ model }) => model.id === where.cell);
+    const isBelowAnswer = GRADED.test(cells[at] ? sourceOf(cells[at]).trim() : '') && cells[at - 1]?.model.type === 'code';
+    goTo(panel.content, isBelowAnswer ? cells[at - 1].model.id : where.cell);
   }
 }
 

@@ -49,8 +49,9 @@ import org.junit.jupiter.api.Order;
                 @Rule(value = "That includes the number heard", mutant = "KeepsOne"),
                 @Rule(value = "heard is only about the client that sent it", mutant = "ForgetsForAll"),
                 @Rule(value = "remembered counts the responses of all clients", mutant = "CountsClients")},
-        task = "The client has received all its responses up to and including the number `heard`. Forget those right away. Write "
-                + "`remembered`, which counts the responses that you are storing for all clients together.",
+        task = "The client has received all its responses up to and including `heard`. Forget those right away. Write "
+                + "`remembered`, which counts the responses stored for all clients together. Forgetting costs you your points until "
+                + "stage 3 is done.",
         calls = "map.headMap(n, true).clear(): removes all keys up to and including n from a TreeMap")
 @Stage(id = "late-copies", title = "Late copies", in = StubStages.class, seeds = 1, checks = "lateCopy",
         rules = {
