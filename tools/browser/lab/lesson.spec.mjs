@@ -78,7 +78,12 @@ test('a problem that is missed without a kernel comes back in the next day’s r
 test('typing is noted as where the learner left off, without a kernel', async ({ page, lab }) => {
   lab.write('progress.json', { version: 1 });
   await lab.showWithoutKernel(PATH);
-  await write(cellWith(page, 'class MyCount'), '// half an answer');
+  const editor = cellWith(page, 'class CounterStore').locator('.cm-content');
+  await expectSeen(page.locator('.distsys-continue'));
+  await cellWith(page, 'class CounterStore').scrollIntoViewIfNeeded();
+  await editor.click();
+  await page.keyboard.type('// half');
+  await expect(editor).toContainText('// half');
   await expect.poll(() => lab.read('progress.json').lessons?.['00-start-here']?.typedAt).toMatch(/^\d{4}-/);
 });
 
