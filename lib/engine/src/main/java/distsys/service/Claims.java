@@ -196,10 +196,10 @@ final class Claims {
                 var changed = new HashSet<Store.Key>();
                 ends.forEach(end -> changed.addAll(end.store().keysUnlike(world.store())));
                 changedWithout.put(Set.copyOf(locks), changed);
-                // A key is data, and no lock, if its expiry only spares it from being renewed.
+                // A key is data if the round usually renews it, and its expiry adds no change.
                 boolean hasData = locks.stream().anyMatch(key -> {
                     Set<Store.Key> usual = changedWithout.get(without(key, locks));
-                    return usual.contains(key) && changed.equals(without(key, usual));
+                    return usual.contains(key) && usual.containsAll(changed);
                 });
                 if (!hasData) after.addAll(ends);
             }

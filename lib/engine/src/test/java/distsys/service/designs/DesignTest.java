@@ -238,6 +238,24 @@ class DesignTest {
                 .check().orThrow();
     }
 
+    @Test void anExpiryThatSparesSeveralKeysIsNoRepair() {
+        String report = new Design().faults(0).given(() -> {
+            String id = Design.uuid();
+            List.of("a", "b", "c").forEach(name -> redis.setEx(name, id));
+            redis.setEx("lock", "A");
+        }).worker("A", () -> {
+            if (!redis.setNxEx("lock", "A")) return;
+            redis.atomically("renew", () -> {
+                if (redis.get("c") == null) return;
+                String id = Design.uuid();
+                if (redis.get("a") != null) redis.setEx("b", id);
+                List.of("a", "c").forEach(name -> redis.setEx(name, id));
+            });
+        }).atRest("differ", () -> redis.get("c") == null
+                || redis.get("a") instanceof String a && !a.equals(redis.get("c"))).check().text();
+        assertTrue(report.startsWith("“differ” does not hold"), report);
+    }
+
     @Test void noRollbackFollowsACommitThatTimedOut() {
         Rows<String> orders = db.table("orders");
         String report = new Design().once("A", () -> {
