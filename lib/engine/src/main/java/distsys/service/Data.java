@@ -22,15 +22,17 @@ public final class Data {
     /** Null if there is no such key. */
     @SuppressWarnings("unchecked")
     public <T> T get(String key) {
-        return (T) unwrapped(work.store.get(key(key)));
+        return (T) unwrapped(work.read(key(key)));
     }
 
     /** All keys and values, the shorter keys first. */
     @SuppressWarnings("unchecked")
     public <T> SequencedMap<String, T> all() {
         var all = new LinkedHashMap<String, T>();
-        work.store.group(part, group)
-                .forEach((key, value) -> all.put(key.name(), (T) unwrapped(value)));
+        work.store.group(part, group).forEach((key, value) -> {
+            if (value instanceof Lease) work.onLeaseRead.accept(key);
+            all.put(key.name(), (T) unwrapped(value));
+        });
         return all;
     }
 
@@ -83,7 +85,7 @@ public final class Data {
 
     /** Null if the key is absent, or never expires. */
     Lease lease(String key) {
-        return work.store.get(key(key)) instanceof Lease lease ? lease : null;
+        return work.read(key(key)) instanceof Lease lease ? lease : null;
     }
 
     private static Object unwrapped(Object value) {

@@ -2,6 +2,7 @@ package distsys.service;
 
 import distsys.service.Store.Key;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
@@ -68,8 +69,15 @@ final class Ids {
         return result;
     }
 
-    static long count(String text) {
-        return ID.matcher(text).results().count();
+    static boolean isCounter(Key key) {
+        return key.part().isEmpty();
+    }
+
+    /** The text with a number for each id, in order of appearance, except those in {@code kept}. */
+    static String numbered(String text, String kept) {
+        var numbers = new HashMap<String, Integer>();
+        return ID.matcher(text).replaceAll(id -> kept.contains(id.group()) ? id.group()
+                : "<id " + numbers.computeIfAbsent(id.group(), _ -> numbers.size()) + ">");
     }
 
     /** Whether the texts differ only where the second has an id that the first has nowhere. */

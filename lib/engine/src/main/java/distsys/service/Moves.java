@@ -10,10 +10,12 @@ import distsys.service.Store.Lease;
 import distsys.service.World.Delayed;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** What can happen next in a design. */
@@ -34,6 +36,8 @@ final class Moves {
     final Outside outside = new Outside();
     /** Those that have ended an attempt. */
     final Set<String> conflicts = new LinkedHashSet<>();
+    /** The expiring keys that calls have read since this was last cleared. */
+    final Set<Key> leasesRead = new HashSet<>();
     final Ids ids;
     final Design design;
     private final Answer timeout = new Answer(null, new Timeout());
@@ -98,7 +102,7 @@ final class Moves {
         }
         boolean canTimeOut = canFail && design.hasTimeouts(call);
         boolean isAnswered = false;
-        for (Outcome outcome : Outcome.all(world, attempt, handler.name(), ids)) {
+        for (Outcome outcome : Outcome.all(world, attempt, handler.name(), this)) {
             World changed = world.with(outcome.store());
             boolean hasEffect = !outcome.store().equals(world.store());
             if (outcome.answer() == null) {
@@ -120,6 +124,18 @@ final class Moves {
         // A worker that is waiting for work would only start to wait again.
         boolean isIdle = !isAnswered && handler.role() == Role.WORKER && attempt.answers.isEmpty();
         if (canTimeOut && !isIdle) timeOut(world, who, moves);
+    }
+
+    /** Whether each way through the rest of a worker's round, alone, ends with such a move. */
+    boolean endsWith(Move last, int who, Predicate<Move> isWanted) {
+        var next = new ArrayList<Move>();
+        advance(last.to(), who, false, next);
+        if (next.isEmpty()) return isWanted.test(last);
+        return next.stream().allMatch(move -> {
+            Attempt attempt = move.to().attempts().get(who);
+            if (attempt.isBug()) return false;
+            return attempt.answers.isEmpty() ? isWanted.test(move) : endsWith(move, who, isWanted);
+        });
     }
 
     /** What would be left of the data after a long time. */
@@ -163,7 +179,7 @@ final class Moves {
         World world = before;
         Attempt at = world.attempts().get(who);
         while (at.call() != null && at.call().kind() == Call.Kind.SILENT) {
-            Outcome outcome = Outcome.all(world, at, at.handler.name(), ids).getFirst();
+            Outcome outcome = Outcome.all(world, at, at.handler.name(), this).getFirst();
             at = at.after(outcome.answer());
             world = world.with(outcome.store()).with(who, at);
         }
@@ -218,7 +234,7 @@ final class Moves {
     private void arrive(World world, Delayed call, List<Move> moves) {
         var others = new ArrayList<>(world.delayed());
         others.remove(call);
-        for (Outcome outcome : Outcome.all(world, call.attempt(), call.connection(), ids)) {
+        for (Outcome outcome : Outcome.all(world, call.attempt(), call.connection(), this)) {
             if (outcome.answer() == null) continue;
             Store store = outcome.store().released(call.connection())
                     .disconnected(call.connection());

@@ -15,12 +15,14 @@ import java.util.List;
 record Outcome(Attempt asker, Answer answer, Store store) {
 
     /** One for each combination of the part's choices. */
-    static List<Outcome> all(World world, Attempt attempt, String caller, Ids ids) {
+    static List<Outcome> all(World world, Attempt attempt, String caller, Moves moves) {
         var outcomes = new ArrayList<Outcome>(1);
         var scripts = new ArrayDeque<List<Integer>>(2);
         for (List<Integer> script = List.of(); script != null; script = scripts.poll()) {
-            outcomes.add(of(attempt, new Workspace(world.store(), caller, script, scripts::add,
-                    work -> ids.fresh(work, id -> attempt.remembers(id) || world.remembers(id)))));
+            var work = new Workspace(world.store(), caller, script, scripts::add, asker ->
+                    moves.ids.fresh(asker, id -> attempt.remembers(id) || world.remembers(id)));
+            work.onLeaseRead = moves.leasesRead::add;
+            outcomes.add(of(attempt, work));
         }
         return outcomes;
     }

@@ -126,7 +126,7 @@ final class PlayStates implements States {
         var next = new LinkedHashMap<Button, State>();
         try {
             if (claims.failure(world).isPresent()) return next;
-        } catch (Claims.TooManyRounds limit) {
+        } catch (Repairs.TooManyRounds limit) {
             throw new IllegalArgumentException(
                     "This design is too large to play: " + limit.getMessage() + ".");
         }

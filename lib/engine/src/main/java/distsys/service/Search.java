@@ -87,7 +87,7 @@ final class Search {
     private Verdict run() {
         try {
             return search();
-        } catch (Claims.TooManyRounds limit) {
+        } catch (Repairs.TooManyRounds limit) {
             return Verdict.unknown(moves, visited.size(), searched, limit.getMessage());
         }
     }

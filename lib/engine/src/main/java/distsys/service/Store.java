@@ -3,12 +3,10 @@ package distsys.service;
 import distsys.trace.Canon;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** The data of all parts at one moment. It never changes. */
 final class Store {
@@ -97,12 +95,6 @@ final class Store {
             if (value instanceof Lease) keys.add(key);
         });
         return keys;
-    }
-
-    /** The keys whose values differ, or that only one of the two has. */
-    List<Key> keysUnlike(Store other) {
-        return Stream.concat(values.keySet().stream(), other.values.keySet().stream())
-                .filter(key -> !Objects.equals(get(key), other.get(key))).distinct().toList();
     }
 
     /** An attempt is over, so from now on its leases can expire without a pause. */

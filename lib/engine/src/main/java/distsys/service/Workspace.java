@@ -25,6 +25,7 @@ final class Workspace {
     private final List<Integer> chosen = new ArrayList<>();
     /** So that one block of calls gets different ids. */
     int idsTried;
+    Consumer<Store.Key> onLeaseRead = _ -> {};
 
     /**
      * @param script       the first choices; any further ones take their first option
@@ -45,6 +46,13 @@ final class Workspace {
             throw new Refusal("only a handler can make a call that has several outcomes",
                     "move it into one");
         }, work -> new Ids(0, true).fresh(work, _ -> false));
+    }
+
+    /** The key's value, or its lease if it can expire. */
+    Object read(Store.Key key) {
+        Object value = store.get(key);
+        if (value instanceof Store.Lease) onLeaseRead.accept(key);
+        return value;
     }
 
     Object apply(Call call) {

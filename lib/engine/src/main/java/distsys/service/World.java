@@ -2,6 +2,7 @@ package distsys.service;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * One state of a design.
@@ -29,6 +30,12 @@ record World(Store store, List<Attempt> attempts, List<Delayed> delayed) {
 
     World withDelayed(List<Delayed> others) {
         return new World(store, attempts, others);
+    }
+
+    /** The handlers that are not done. */
+    List<Integer> running() {
+        return IntStream.range(0, attempts.size()).filter(who -> attempts.get(who) != null).boxed()
+                .toList();
     }
 
     boolean remembers(String id) {

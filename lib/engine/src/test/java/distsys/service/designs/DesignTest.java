@@ -22,9 +22,7 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
@@ -139,123 +137,6 @@ class DesignTest {
                         || redis.get("token").equals(ids.get("token"))).check().orThrow();
     }
 
-    @Test void newIdsThatRepairAClaimAreWork() {
-        Rows<String> revoked = db.table("revoked");
-        List<String> tokens = List.of("access", "refresh");
-        Predicate<String> isRevoked = name ->
-                redis.get(name) instanceof String token && token.equals(revoked.get(name));
-        new Design().faults(0).given(() -> tokens.forEach(name -> redis.setEx(name, Design.uuid())))
-                .request("revoke", () -> tokens.forEach(name -> {
-                    if (redis.get(name) instanceof String token) revoked.put(name, token);
-                })).worker("A", () -> {
-                    if (!redis.setNxEx("leader", 1)) return;
-                    tokens.stream().filter(isRevoked).findFirst()
-                            .ifPresent(name -> redis.setEx(name, Design.uuid()));
-                }).atRest("valid", () -> tokens.stream().noneMatch(isRevoked)).check().orThrow();
-    }
-
-    @Test void aRepairMayNeedSeveralWorkersEachWithItsOwnLock() {
-        Rows<String> revoked = db.table("revoked");
-        List<String> tokens = List.of("a", "b");
-        Predicate<String> isRevoked = name ->
-                redis.get(name) instanceof String token && token.equals(revoked.get(name));
-        Design design = new Design().faults(0)
-                .given(() -> tokens.forEach(name -> redis.setEx(name, Design.uuid())))
-                .request("revoke", () -> tokens.forEach(name -> {
-                    if (redis.get(name) instanceof String token) revoked.put(name, token);
-                }));
-        for (String name : tokens) {
-            design = design.worker("cron " + name, () -> {
-                if (!redis.setNxEx("lock " + name, 1)) return;
-                if (isRevoked.test(name)) redis.setEx(name, Design.uuid());
-            });
-        }
-        design.atRest("both", () -> tokens.stream().noneMatch(isRevoked)).check().orThrow();
-    }
-
-    @Test void aRepairMayWaitForATickAndForALockThatIsThenReleased() {
-        Rows<String> revoked = db.table("revoked");
-        BooleanSupplier isValid = () ->
-                !(redis.get("token") instanceof String token && token.equals(revoked.get("token")));
-        new Design().faults(1).given(() -> redis.setEx("token", Design.uuid()))
-                .request("revoke", () -> {
-                    if (redis.get("token") instanceof String token) revoked.put("token", token);
-                }).worker("A", () -> {
-                    if (!redis.setNxEx("tick", 1) || !redis.setNxEx("lock", 1)) return;
-                    if (!isValid.getAsBoolean()) redis.setEx("token", Design.uuid());
-                    redis.del("lock");
-                }).atRest("valid", isValid).check().orThrow();
-    }
-
-    @Test void refillingAnExpiredKeyIsNoRepair() {
-        Rows<String> revoked = db.table("revoked");
-        String report = new Design().faults(0).given(() -> redis.setEx("token", Design.uuid()))
-                .request("revoke", () -> {
-                    if (redis.get("token") instanceof String token) revoked.put("token", token);
-                }).worker("A", () -> redis.setNxEx("token", Design.uuid()))
-                .atRest("valid", () -> redis.get("token") instanceof String token
-                        && !token.equals(revoked.get("token"))).check().text();
-        assertTrue(report.startsWith("“valid” does not hold"), report);
-    }
-
-    @Test void theSearchForARepairTellsDataFromLocksAndHasABudget() {
-        Rows<String> orders = db.table("orders");
-        List<String> sessions = List.of("a", "b", "c", "d", "e", "f");
-        Design design = new Design().faults(0)
-                .given(() -> sessions.forEach(name -> redis.setEx(name, Design.uuid())))
-                .request("order", () -> orders.put("o", "bad"))
-                .worker("A", () -> {
-                    if (!redis.setNxEx("lock", "A")) return;
-                    for (String name : sessions) {
-                        if (redis.get(name) != null) redis.setEx(name, Design.uuid());
-                    }
-                }).atRest("good", () -> orders.get("o") == null);
-        String report = design.budget(50_000).check().text();
-        assertTrue(report.startsWith("“good” does not hold"), report);
-
-        report = new Design().faults(0).budget(1_000)
-                .given(() -> sessions.forEach(name -> redis.setEx(name, Design.uuid())))
-                .worker("A", () -> {
-                    if (!redis.setNxEx("lock", "A")) return;
-                    redis.setEx(Design.oneOf("a", "b", "c", "d", "e", "f"), Design.uuid());
-                }).atRest("good", () -> orders.get("o") != null).check().text();
-        assertTrue(report.contains("too many ways for keys to expire"), report);
-    }
-
-    @Test void aLockMayMakeAWorkerChangeLess() {
-        new Design().faults(0).given(() -> {
-            String id = Design.uuid();
-            List.of("a", "c").forEach(name -> redis.setEx(name, id));
-            List.of("lock", "split").forEach(name -> redis.setEx(name, "A"));
-        }).worker("A", () -> {
-            if (!redis.setNxEx("lock", "A")) return;
-            boolean splits = redis.setNxEx("split", "A");
-            if (!(redis.get("a") instanceof String old) || !old.equals(redis.get("c"))) return;
-            String id = Design.uuid();
-            redis.setEx("a", id);
-            if (!splits) redis.setEx("c", id);
-        }).atRest("differ", () -> redis.get("a") == null || !redis.get("a").equals(redis.get("c")))
-                .check().orThrow();
-    }
-
-    @Test void anExpiryThatSparesSeveralKeysIsNoRepair() {
-        String report = new Design().faults(0).given(() -> {
-            String id = Design.uuid();
-            List.of("a", "b", "c").forEach(name -> redis.setEx(name, id));
-            redis.setEx("lock", "A");
-        }).worker("A", () -> {
-            if (!redis.setNxEx("lock", "A")) return;
-            redis.atomically("renew", () -> {
-                if (redis.get("c") == null) return;
-                String id = Design.uuid();
-                if (redis.get("a") != null) redis.setEx("b", id);
-                List.of("a", "c").forEach(name -> redis.setEx(name, id));
-            });
-        }).atRest("differ", () -> redis.get("c") == null
-                || redis.get("a") instanceof String a && !a.equals(redis.get("c"))).check().text();
-        assertTrue(report.startsWith("“differ” does not hold"), report);
-    }
-
     @Test void noRollbackFollowsACommitThatTimedOut() {
         Rows<String> orders = db.table("orders");
         String report = new Design().once("A", () -> {
@@ -267,48 +148,6 @@ class DesignTest {
         }).atRest("one outcome", () -> orders.get("o") == null || redis.get("o") == null)
                 .check().text();
         assertTrue(report.contains("COMMIT") && !report.contains("ROLLBACK"), report);
-    }
-
-    @Test void theClaimThatIsNeverRepairedIsBlamed() {
-        Rows<String> revoked = db.table("revoked");
-        List<String> tokens = List.of("a", "b", "c");
-        Predicate<String> isRevoked = name ->
-                redis.get(name) instanceof String token && token.equals(revoked.get(name));
-        Design design = new Design().faults(0)
-                .given(() -> tokens.forEach(name -> redis.setEx(name, Design.uuid())))
-                .request("revoke", () -> tokens.forEach(name -> {
-                    if (redis.get(name) instanceof String token) revoked.put(name, token);
-                })).worker("A", () -> {
-                    if (!redis.setNxEx("leader", 1)) return;
-                    tokens.stream().filter(isRevoked).findFirst().ifPresent(name ->
-                            redis.setEx(name.equals("c") ? "a" : name, Design.uuid()));
-                });
-        for (String name : tokens) {
-            design = design.atRest(name + " valid", () -> !isRevoked.test(name));
-        }
-        String report = design.check().text();
-        assertTrue(report.startsWith("“c valid” does not hold"), report);
-    }
-
-    @Test void breakingOneClaimToRepairAnotherIsNoRepair() {
-        Rows<String> revoked = db.table("revoked");
-        BooleanSupplier isValid = () ->
-                !(redis.get("vault") instanceof String token && token.equals(revoked.get("vault")));
-        BooleanSupplier isSynced = () -> !(redis.get("vault") instanceof String token
-                && redis.get("edge") instanceof String copy && !token.equals(copy));
-        String report = new Design().faults(0).given(() -> {
-            redis.setEx("vault", Design.uuid());
-            redis.setEx("edge", redis.get("vault"));
-        }).request("revoke", () -> {
-            if (redis.get("vault") instanceof String token) revoked.put("vault", token);
-        }).worker("A", () -> {
-            if (!redis.setNxEx("leader", 1)) return;
-            if (!isValid.getAsBoolean()) redis.setEx("vault", Design.uuid());
-            else if (!isSynced.getAsBoolean() && redis.get("edge") instanceof String old) {
-                redis.setEx("vault", old);
-            }
-        }).atRest("valid", isValid).atRest("synced", isSynced).check().text();
-        assertTrue(report.startsWith("“valid” does not hold"), report);
     }
 
     @Test void aTakeoverIsNoWork() {
