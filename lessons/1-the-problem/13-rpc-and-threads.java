@@ -438,8 +438,6 @@ calls(tidy).title("Three requests, but the table never holds more than one respo
 // responses right away, and keep all others. On a `TreeMap`, `headMap(n, true).clear()` removes all keys up to `n`.
 //
 // Also write `remembered()`, which returns the number of responses that you are storing, for all clients together.
-//
-// Forgetting opens a hole, which costs you your points until stage 3 closes it. So don't hand in between the two.
 
 // %%
 grade("13-once", MyStub.class)

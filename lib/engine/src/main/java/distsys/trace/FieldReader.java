@@ -22,6 +22,12 @@ public final class FieldReader {
     private final Map<String, Part> latest = new LinkedHashMap<>();
     private final Map<String, Part> changed = new LinkedHashMap<>();
     private final Map<String, LongText> longTexts = new HashMap<>();
+    private final Map<String, OnDisk> onDisk = new HashMap<>();
+
+    /** The values that were read last under a key. */
+    private record OnDisk(Object late, Object safe) {
+        static final OnDisk NOTHING = new OnDisk(null, null);
+    }
 
     /** The same text twice: as its part wrote it, which is quick to compare with the next, and as the trace has it. */
     private record LongText(Rope written, Rope kept) {}
@@ -44,19 +50,23 @@ public final class FieldReader {
 
     /**
      * Reads what stands under {@code key} on a disk: {@code late} is not synced yet, or null; {@code safe} would survive a crash, or
-     * null.
+     * null. Neither may be changed afterwards, so a value that is met again need not be read again.
      */
     public void stored(String key, Object late, Object safe) {
         String name = onDisk(key);
         Part.Stored before = latest.get(name) instanceof Part.Stored s ? s : null;
         Part newest = before == null ? null : before.late != null ? before.late : before.safe;
-        var now = new Part.Stored(late == null ? null : look(newest, late),
-                safe == null ? null : look(late == null || before == null ? newest : before.safe, safe));
+        OnDisk last = before == null ? OnDisk.NOTHING : onDisk.get(name);
+        Part durable = safe == null ? null : safe == last.safe ? before.safe : safe == last.late ? before.late
+                : look(late == null || before == null ? newest : before.safe, safe);
+        var now = new Part.Stored(late == null ? null : look(newest, late), durable);
+        onDisk.put(name, new OnDisk(late, safe));
         note(name, now.isSame(before) ? before : now);
     }
 
     /** Notes that nothing stands under {@code key} any more; {@code safe} would be back after a crash, or is null. */
     public void deleted(String key, Object safe) {
+        onDisk.remove(onDisk(key));
         texts(Map.of(onDisk(key), safe == null ? "deleted" : "deleted (not synced; durable " + Canon.textOrType(safe) + ")"));
     }
 

@@ -47,7 +47,7 @@ abstract sealed class Part {
     Rope rope() {
         var out = new Rope.Builder(length);
         write(out);
-        return out.rope();
+        return out.unjoined();
     }
 
     static Part of(Object value, List<Object> around) {
@@ -259,8 +259,9 @@ abstract sealed class Part {
 
         @Override Part again(Object now, List<Object> around) {
             if (!isOfKind(now)) return Part.of(now, around);
-            if (isStill(now)) return this;
-            int same = elements != null && indexed(now) instanceof List<?> list ? same(list) : 0;
+            List<?> list = elements == null ? null : indexed(now);
+            int same = list == null ? 0 : same(list);
+            if (list == null ? isStill(now) : same == size && list.size() == size) return this;
             Object[] mine = elements;
             var next = new Row(this, same, now, around);
             if (next.size != size || !Arrays.equals(next.blocks, blocks)) return next;

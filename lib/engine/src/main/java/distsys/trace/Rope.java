@@ -174,11 +174,16 @@ public final class Rope {
          * makes both cost about the square root of the length.
          */
         Rope rope() {
+            Rope rope = unjoined();
+            return slices > 8 + Math.sqrt(rope.length()) / 8 ? of(rope.toString()) : rope;
+        }
+
+        /** However many slices it has: for a text that is compared, but is not the next's base. */
+        Rope unjoined() {
             flush();
             if (slices == 0) return of("");
             resize(slices);
-            var rope = new Rope(strings, offsets, ends);
-            return slices > 8 + Math.sqrt(rope.length()) / 8 ? of(rope.toString()) : rope;
+            return new Rope(strings, offsets, ends);
         }
 
         @Override public String toString() {

@@ -74,11 +74,10 @@ public final class TraceJson {
                     + ": " + e.getOriginalMessage(), e);
         }
         String format = root.path("format").asText();
-        if (format.startsWith(FORMAT)) {
-            Edits.requireKnown(format.substring(FORMAT.length()));
-        } else {
+        if (!format.startsWith(FORMAT)) {
             throw new IllegalArgumentException("this JSON is not a trace: it lacks \"format\": \"distsys trace 1\"");
         }
+        Edits.requireKnown(format.substring(FORMAT.length()));
         var nodes = new LinkedHashMap<String, NodeId>();
         root.path("nodes").forEach(n -> nodes.put(n.asText(), new NodeId(nodes.size(), TraceText.plain(n.asText()))));
         var events = new ArrayList<Event>();

@@ -133,11 +133,10 @@ final class TraceText {
 
     static Trace read(String text) {
         String[] lines = text.strip().split("\n");
-        if (lines[0].startsWith(MARK)) {
-            Edits.requireKnown(lines[0].substring(MARK.length()).strip());
-        } else {
+        if (!lines[0].startsWith(MARK)) {
             throw new IllegalArgumentException("this is not a trace: its first line is not \"" + MARK + "1\"");
         }
+        Edits.requireKnown(lines[0].substring(MARK.length()).strip());
         var reader = new Reader();
         for (int i = 0; i < lines.length; i++) reader.line(lines[i].strip(), i + 1);
         return reader.trace();

@@ -108,6 +108,32 @@ class GrowingStateTest {
         }
     }
 
+    @Test void aDiskReadsAsIfWrittenAfreshWhicheverWritesAreSynced() {
+        for (int seed = 0; seed < Depth.of(4, 100); seed++) {
+            var node = new Keeper(0, new Random(seed));
+            var reader = new FieldReader();
+            var texts = new HashMap<String, String>();
+            Object late = null, safe = null;
+            for (int step = 0; step < 200; step++) {
+                node.change();
+                Object written = seed % 2 == 0 ? node.state : new ArrayList<>(node.log);
+                switch (node.random.nextInt(5)) {
+                    case 0 -> safe = late == null ? written : late;
+                    case 1 -> safe = written;
+                    default -> { }
+                }
+                late = safe == written || safe != null && node.random.nextInt(4) == 0 ? null
+                        : written;
+                reader.stored("k", late, safe);
+                texts.putAll(reader.changes());
+                String below = safe == null ? "" : "; durable " + Canon.text(safe);
+                assertEquals(late == null ? Canon.text(safe)
+                        : Canon.text(late) + " (not synced" + below + ")",
+                        texts.get("disk[\"k\"]"), "seed " + seed + ", step " + step);
+            }
+        }
+    }
+
     private static void assertAlike(Value expected, Value actual) {
         assertEquals(expected.text(), actual.text());
         assertEquals(expected.name(), actual.name());

@@ -50,8 +50,7 @@ import org.junit.jupiter.api.Order;
                 @Rule(value = "heard is only about the client that sent it", mutant = "ForgetsForAll"),
                 @Rule(value = "remembered counts the responses of all clients", mutant = "CountsClients")},
         task = "The client has received all its responses up to and including `heard`. Forget those right away. Write "
-                + "`remembered`, which counts the responses stored for all clients together. Forgetting costs you your points until "
-                + "stage 3 is done.",
+                + "`remembered`, which counts the responses stored for all clients together.",
         calls = "map.headMap(n, true).clear(): removes all keys up to and including n from a TreeMap")
 @Stage(id = "late-copies", title = "Late copies", in = StubStages.class, seeds = 1, checks = "lateCopy",
         rules = {
@@ -99,24 +98,16 @@ public final class StubExercise implements Exercise {
             @Rule(value = "A request is carried out once, however many copies arrive", mutant = "NoTable"),
             @Rule(value = "That also holds if its answer is null", mutant = "NullAgain"),
             @Rule(value = "That also holds if many later requests have come in between", mutant = "Latest"),
-            @Rule(value = "That also holds if many other clients have asked in between", mutant = "FewClients"),
-            @Rule(value = "A late copy is not carried out, even if the answer has been forgotten", mutant = "Forgetful")},
+            @Rule(value = "That also holds if many other clients have asked in between", mutant = "FewClients")},
             hints = {
                 "Look at the last request in the report. What did your stub remember about it when it called work.get()?",
-                "A request is new only if it has no stored answer and its client has never reported hearing the answer. null is an "
-                        + "answer too.",
-                "Keep each client's highest heard, and return null for numbers up to it. Otherwise call work.get() once, only if "
-                        + "containsKey(number) is false for that client, and store the result."})
-    @DisplayName("No request is carried out twice")
+                "Keep each answer until its client reports that it has heard it. null is an answer too.",
+                "Call work.get() once, only if containsKey(number) is false for that client, and store the result."})
+    @DisplayName("A retry is not carried out again")
     void once(Trials<Stub> trials) {
-        judge(trials, (trial, run) -> {
-            for (Served served : run) {
-                if (!served.waits()) trial.saw("a copy whose answer has been received");
-                if (served.times() < 2) continue;
-                throw wrong("request-carried-out-twice", "A request is carried out twice.", served, run)
-                        .becauseOfCall(served.call(), "Its work has now been done " + served.times() + " times.")
-                        .expected("once", served.times() + " times");
-            }
+        judge(trials, (_, run) -> {
+            // Late copies are left to the next property, so that stage 2, which lets them through, keeps the points of stage 1.
+            for (Served served : run) if (served.waits()) requireOnce(served, run);
         });
     }
 
@@ -126,6 +117,7 @@ public final class StubExercise implements Exercise {
             @Rule(value = "Each client numbers its own requests", mutant = "NumberOnly"),
             @Rule(value = "Clients with different names are different clients", mutant = "ByHashCode"),
             @Rule(value = "Requests can overtake each other", mutant = "LaterWins"),
+            @Rule(value = "A late copy is not carried out, even if the answer has been forgotten", mutant = "Forgetful"),
             @Rule(value = "A late copy gets null if the client has received the answer", mutant = "AnswersLate")},
             hints = {
                 "For the last request in the report, find the highest heard that its client has sent. Is that client still waiting?",
@@ -133,10 +125,14 @@ public final class StubExercise implements Exercise {
                         + "until the client has heard it.",
                 "Store answers by client, then by number. Return null up to that client's highest heard. Above it, return the stored "
                         + "answer, doing the work first if there is no entry."})
-    @DisplayName("A client that asks again gets the same answer")
+    @DisplayName("A retry gets the same answer, and a late copy is ignored")
     void same(Trials<Stub> trials) {
-        judge(trials, (_, run) -> {
+        judge(trials, (trial, run) -> {
             for (Served served : run) {
+                if (!served.waits()) {
+                    trial.saw("a copy whose answer has been received");
+                    requireOnce(served, run);
+                }
                 if (served.isRight()) continue;
                 throw wrong(served.waits() ? "not-answer" : "client-already-answer",
                         served.waits() ? "That is not the answer." : "The client already has that answer.",
@@ -181,6 +177,13 @@ public final class StubExercise implements Exercise {
                     if (run.stream().anyMatch(served -> served.times() > 0)) trial.acted();
                     property.accept(trial, run);
                 });
+    }
+
+    private static void requireOnce(Served served, List<Served> run) {
+        if (served.times() < 2) return;
+        throw wrong("request-carried-out-twice", "A request is carried out twice.", served, run)
+                .becauseOfCall(served.call(), "Its work has now been done " + served.times() + " times.")
+                .expected("once", served.times() + " times");
     }
 
     private static Violation miscounted(String id, String headline, Served served, List<Served> run) {

@@ -76,7 +76,7 @@ final class StubMutants {
         }
     }
 
-    @Mutant(value = "does a late copy again whose answer is forgotten", fails = "once", hints = {
+    @Mutant(value = "does a late copy again whose answer is forgotten", fails = "same", hints = {
             "This copy is late: its client received the answer long ago. How can you tell, although the answer is forgotten?",
             "Remember for each client the greatest heard of all its copies. A request up to that number has been carried out."})
     static final class Forgetful extends Base {
@@ -94,7 +94,7 @@ final class StubMutants {
         }
     }
 
-    @Mutant(value = "believes the last copy, not the greatest heard", fails = "once", hints = {
+    @Mutant(value = "believes the last copy, not the greatest heard", fails = "same", hints = {
             "This copy is late: its client received the answer long ago. How can you tell, although the answer is forgotten?",
             "Remember for each client the greatest heard of all its copies. A request up to that number has been carried out."})
     static final class LastHeard extends Base {

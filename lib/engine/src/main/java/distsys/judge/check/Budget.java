@@ -36,6 +36,11 @@ final class Budget {
         return isAboutToDouble ? 3 * bytes : bytes;
     }
 
+    /** What a search's stack counts for, if it has {@code depth} rows and is about to get another. */
+    static long ofStack(long[] rows, int depth, int width) {
+        return ofArray((long) Long.BYTES * rows.length, (depth + 1L) * width > rows.length);
+    }
+
     /** Completes the words "the search gave up …". */
     String limit() {
         return isFull && more() ? String.format(Locale.ROOT, "at its limit of %,d MB", bytes / 1_000_000)

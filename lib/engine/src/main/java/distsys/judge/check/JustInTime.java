@@ -199,7 +199,7 @@ final class JustInTime {
     }
 
     private boolean fits(Configurations visited) {
-        long stack = Budget.ofArray((long) Long.BYTES * rows.length, (depth + 1L) * width > rows.length);
+        long stack = Budget.ofStack(rows, depth, width);
         return budget.holds(visited.bytes() + transitions.bytes() + stack + (long) Integer.BYTES * open.length);
     }
 

@@ -186,7 +186,7 @@ public final class Sequential implements Checker {
         }
 
         private boolean fits(Budget budget, Configurations visited) {
-            long stack = Budget.ofArray((long) Long.BYTES * rows.length, (depth + 1L) * width > rows.length);
+            long stack = Budget.ofStack(rows, depth, width);
             return budget.holds(visited.bytes() + transitions.bytes() + stack);
         }
 

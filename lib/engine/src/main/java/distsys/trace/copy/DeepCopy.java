@@ -94,6 +94,7 @@ public final class DeepCopy {
         try {
             if (Immutable.is(value)) return value;
             if (value.getClass() == TreeMap.class && value instanceof TreeMap<?, ?> map && isFlat(map)) return (T) map.clone();
+            if (value.getClass() == ArrayList.class && value instanceof ArrayList<?> list && isFlat(list)) return (T) list.clone();
             copier = new DeepCopy(Map.of());
             copy = copier.copyAll(value);
             Map<Object, JdkViews.Link> tied = JdkViews.tied(copier.views, copier.copies);
@@ -114,6 +115,11 @@ public final class DeepCopy {
             if (!(entry.getKey() instanceof String) || !Immutable.is(entry.getValue())) return false;
         }
         return true;
+    }
+
+    /** As a log is, which may be copied at every append. */
+    private static boolean isFlat(ArrayList<?> list) {
+        return list.size() >= Immutable.MANY && Immutable.fixedPrefix(list.toArray()) == list.size();
     }
 
     private Object copyAll(Object value) {
