@@ -87,16 +87,9 @@ assert chat().node(1).count == 0;
 // ## What to remember
 //
 // 1. The answer to the lesson's question.
-//
-// ## The next problem
-//
-// What this lesson leaves open. For more on this one, see [the reading](#The-reading).
 
 // %% [markdown]
-// ## Going further
-
-// %% [markdown]
-// ### The reading
+// ## The reading
 //
 // *Author, title, year, pages.* **In our words.** What it says, in a paragraph.
 
@@ -117,6 +110,14 @@ assert chat().node(1).count == 0;
 // 2. …
 // 3. …
 // </details>
+
+// %% [markdown]
+// ## The next problem
+//
+// What this lesson leaves open.
+
+// %% [markdown]
+// ## Going further
 
 // %% [markdown]
 // ### Questions

@@ -201,7 +201,9 @@ def main(arguments: list[str]) -> int:
     file = Path(parser().parse_args(arguments).file)
     if not file.is_file():
         raise Failure(f"import: there is no file {file}; name the zip that “Download all my work” gave you.", WRONG_USE)
-    files = without_services(unwrapped(unpacked(file)))
+    packed = unwrapped(unpacked(file))
+    files = without_services(packed)
+    has_service = len(files) < len(packed)
     bases = {path: files.pop(path) for path in list(files) if path.startswith(f"{GIVEN.name}/")}
     if not (count := len(files)):
         raise refusal(file, "is empty")
@@ -215,5 +217,7 @@ def main(arguments: list[str]) -> int:
         result(line)
     with progress.changing(DESK) as mine:
         mine |= joined(mine, theirs)
+    if has_service:
+        result("A service's folder was left out, since it holds keys. If it is yours, copy it by hand.")
     result(f"{counted(count, 'file')} added to {shown(DESK)}. If JupyterLab has one of them open, choose File, Reload Notebook from Disk.")
     return YES

@@ -91,7 +91,7 @@ class ImportTest(unittest.TestCase):
     def test_a_services_secrets_stay_out(self):
         self.pack({"desk/progress.json": '{"version": 1}', "desk/service/distsys-service": "", "desk/service/peers.key": "secret",
                    "desk/my-service/notes.txt": "a design"})
-        self.assertEqual(self.run_import().stderr, "")
+        self.assertIn("A service's folder was left out", self.run_import().stdout)
         self.assertEqual([(self.desk / name).exists() for name in ("service", "my-service/notes.txt")], [False, True])
 
     def test_no_folder_takes_the_place_of_progress_that_is_yet_to_come(self):

@@ -69,6 +69,16 @@ async function warnWithoutDialog({ restored, serviceManager }, Signal) {
   });
 }
 
+/** The README and the units' front pages link to notebooks/, where a lesson has no exercise panel and earns no tick. */
+function offerOwnCopy(panel, { commands }, course, Notification) {
+  const lesson = Object.keys(course.paths).find((one) => `/${panel.context.path}`.endsWith(`/notebooks/${one}`));
+  if (!lesson) return;
+  const callback = () => commands.execute('docmanager:open', { path: course.paths[lesson] });
+  const id = Notification.info('This is our copy of the lesson, with its results. Work in your own.',
+    { autoClose: false, actions: [{ label: 'Open my copy', callback }] });
+  panel.disposed.connect(() => Notification.dismiss(id));
+}
+
 /** Promises the function that activates it. `shared(name)` promises one of JupyterLab's modules; for `paths`, see course.js. */
 export async function prepare(shared, paths) {
   const [{ Dialog, Notification }, { CodeCell }, { NotebookActions }, outputarea, { ServerConnection }, { LabIcon }] = await Promise.all(
@@ -90,7 +100,7 @@ export async function prepare(shared, paths) {
     const prerequisitesOf = runPrerequisites(services.tracker, course, CodeCell, { Dialog, Widget });
     addExercisePanel(services, { course, prerequisitesOf, shared }, { NotebookActions, Widget });
     services.tracker.widgetAdded.connect((_, panel) => {
-      if (!course.lessonIn(panel)) return;
+      if (!course.lessonIn(panel)) return offerOwnCopy(panel, services.app, course, Notification);
       keepLesson(panel, services.app, desk);
       startKernelWhenShown(panel, services);
       hideOutputsUntil(panel, showForReading(panel, course, { NotebookActions, Widget, outputarea, ...services }));
