@@ -3,30 +3,44 @@ package distsys.service;
 import distsys.service.Design.Claim;
 import distsys.service.Design.Role;
 import distsys.service.Moves.Move;
+import distsys.service.Repairs.Finding;
+import distsys.trace.Plural;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Judges worlds. Many have the same data, so each answer is remembered. */
 final class Claims {
 
+    /**
+     * What a claim says of some data.
+     *
+     * @param failure a sentence without a full stop; null if the claim holds
+     */
+    record Judgement(String failure, Set<Store.Key> leasesRead) {
+
+        boolean holds() {
+            return failure == null;
+        }
+    }
+
     private final Design design;
     private final Moves moves;
     private final Repairs repairs;
-    /** A sentence for each broken claim, by its place among the design's. */
-    private final Map<Store, SortedMap<Integer, String>> always = new HashMap<>(),
-            atRest = new HashMap<>();
+    private final Map<Store, List<Judgement>> always = new HashMap<>(), atRest = new HashMap<>();
     private final Map<World, Boolean> idle = new HashMap<>();
+    private final Map<World, Finding> repair = new HashMap<>();
 
     Claims(Moves moves) {
         design = moves.design;
         this.moves = moves;
-        repairs = new Repairs(moves, store -> brokenAtRest(store).keySet());
+        repairs = new Repairs(moves, this::judgedAtRest);
         design.claims().forEach(claim -> moves.outside.meetLambda(claim.test()));
     }
 
@@ -38,13 +52,25 @@ final class Claims {
                         + attempt.lineOfBug());
             }
         }
-        var broken = always.computeIfAbsent(world.store(), store -> broken(store, false));
-        if (broken.isEmpty() && isAtRest(world)) broken = brokenAtRest(world.store());
-        return broken.isEmpty() ? Optional.empty() : Optional.of(broken.firstEntry().getValue());
+        return firstFailure(always.computeIfAbsent(world.store(), store -> judged(store, false)))
+                .or(() -> isAtRest(world) ? failureAtRest(world) : Optional.empty());
     }
 
-    private SortedMap<Integer, String> brokenAtRest(Store store) {
-        return atRest.computeIfAbsent(store, _ -> broken(store, true));
+    private Optional<String> failureAtRest(World world) {
+        return firstFailure(judgedAtRest(world.store())).map(failure ->
+                repair(world) == Finding.NONE ? failure : failure + ", and no worker repairs it in "
+                        + "the nearest " + Plural.of(Repairs.MOST_STATES, "state"));
+    }
+
+    private static Optional<String> firstFailure(List<Judgement> judgements) {
+        for (Judgement one : judgements) {
+            if (!one.holds()) return Optional.of(one.failure());
+        }
+        return Optional.empty();
+    }
+
+    private List<Judgement> judgedAtRest(Store store) {
+        return atRest.computeIfAbsent(store, _ -> judged(store, true));
     }
 
     private static String words(Throwable thrown) {
@@ -52,23 +78,26 @@ final class Claims {
                 + (thrown.getMessage() == null ? "" : ": " + thrown.getMessage());
     }
 
-    private SortedMap<Integer, String> broken(Store store, boolean isAtRest) {
-        var broken = new TreeMap<Integer, String>();
-        for (int place = 0; place < design.claims().size(); place++) {
-            Claim claim = design.claims().get(place);
+    private List<Judgement> judged(Store store, boolean isAtRest) {
+        var judgements = new ArrayList<Judgement>();
+        for (Claim claim : design.claims()) {
             if (claim.isOnlyAtRest() != isAtRest) continue;
-            String name = "“" + claim.name() + "”";
-            try {
-                if (!Caller.directly(new Workspace(store, Store.NOBODY),
-                        claim.test()::getAsBoolean)) {
-                    broken.put(place, name + " does not hold");
-                }
-            } catch (RuntimeException | AssertionError thrown) {
-                broken.put(place,
-                        "The claim " + name + " throws " + words(thrown) + Refusal.line(thrown));
-            }
+            var read = new HashSet<Store.Key>();
+            var work = new Workspace(store, Store.NOBODY);
+            work.onLeaseRead = read::add;
+            judgements.add(new Judgement(failure(claim, work), Set.copyOf(read)));
         }
-        return broken;
+        return judgements;
+    }
+
+    private static String failure(Claim claim, Workspace work) {
+        String name = "“" + claim.name() + "”";
+        try {
+            return Caller.directly(work, claim.test()::getAsBoolean) ? null
+                    : name + " does not hold";
+        } catch (RuntimeException | AssertionError thrown) {
+            return "The claim " + name + " throws " + words(thrown) + Refusal.line(thrown);
+        }
     }
 
     /** All requests are done, nothing is on its way, and no worker has anything to do. */
@@ -81,8 +110,8 @@ final class Claims {
                     && !world.store().hasSession(attempt.handler.name(), Statement::isTransaction);
             if (attempt.handler.role() != Role.WORKER || !mayBeIdle) return false;
         }
-        return world.delayed().isEmpty()
-                && idle.computeIfAbsent(world, _ -> isIdle(world) && !isRepairedLater(world));
+        return world.delayed().isEmpty() && idle.computeIfAbsent(world,
+                _ -> isIdle(world) && repair(world) != Finding.FOUND);
     }
 
     /**
@@ -124,9 +153,11 @@ final class Claims {
     }
 
     /** Workers that only renew ids count as idle, but a new id may mend a claim. */
-    private boolean isRepairedLater(World world) {
-        SortedMap<Integer, String> broken = brokenAtRest(world.store());
-        return !broken.isEmpty() && repairs.canMend(world, broken.firstKey());
+    private Finding repair(World world) {
+        List<Judgement> judgements = judgedAtRest(world.store());
+        int first = (int) judgements.stream().takeWhile(Judgement::holds).count();
+        return first == judgements.size() ? Finding.NONE
+                : repair.computeIfAbsent(world, _ -> repairs.search(world, first));
     }
 
     private static Move afterExpiry(World world, Store.Key key) {

@@ -124,12 +124,7 @@ final class PlayStates implements States {
     private Map<Button, State> next(State state) {
         World world = state.last().to();
         var next = new LinkedHashMap<Button, State>();
-        try {
-            if (claims.failure(world).isPresent()) return next;
-        } catch (Repairs.TooManyRounds limit) {
-            throw new IllegalArgumentException(
-                    "This design is too large to play: " + limit.getMessage() + ".");
-        }
+        if (claims.failure(world).isPresent()) return next;
         for (Move move : moves.from(world, state.faults() < design.mostFaults())) {
             Button button = button(move);
             for (int option = 2; next.containsKey(button); option++) {

@@ -1,8 +1,8 @@
 package distsys.service;
 
 import distsys.model.Steps;
+import distsys.service.Claims.Judgement;
 import distsys.service.Store.Key;
-import distsys.service.Store.Lease;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,32 +16,18 @@ import java.util.function.Predicate;
 
 /**
  * Whether workers that look idle would still mend a broken claim. It searches what can really
- * follow: whole rounds of the workers, and the expiry of the keys that those rounds read.
+ * follow: whole rounds of the workers, and the expiry of the keys that those rounds read. A key
+ * that a broken claim reads never expires here, since stale data is a bug even if it has a TTL.
  */
 final class Repairs {
 
-    /** How many states of the budget a round costs, and how many rounds are free. */
-    private static final int STATES_PER_ROUND = 20, FREE_ROUNDS = 1_000;
+    /** Of one search, which tries the nearest first. */
+    static final int MOST_STATES = 2_000;
 
-    /** A claim is broken, and the workers can go on in too many ways to tell if they repair it. */
-    static final class TooManyRounds extends IllegalStateException {
-        private static final long serialVersionUID = 1;
+    enum Finding { FOUND, NONE, NONE_NEARBY }
 
-        TooManyRounds() {
-            super("a claim is broken, and there are too many ways for keys to expire to tell "
-                    + "whether a worker would repair it");
-        }
-    }
-
-    /**
-     * @param expired the keys that have expired on the way here, and are still missing
-     * @param owed    the broken claims, except those that only an expiry on the way has broken
-     */
-    private record Future(World world, Set<Key> expired, Set<Integer> owed) {}
-
-    /** What futures that differ only in their new ids have in common. */
-    private record Shape(String data, List<Attempt> attempts, Set<Key> expired,
-                         Set<Integer> owed) {}
+    /** What worlds that differ only in their new ids have in common. */
+    private record Shape(Set<Key> keys, String data, List<Attempt> attempts) {}
 
     /** @param read the expiring keys on which its course depends */
     private record Round(List<World> ends, Set<Key> read) {}
@@ -49,107 +35,100 @@ final class Repairs {
     private record Turn(World from, int worker) {}
 
     private final Moves moves;
-    private final Function<Store, Set<Integer>> broken;
+    private final Function<Store, List<Judgement>> judge;
     private final Map<Turn, Round> rounds = new HashMap<>();
 
-    /** @param broken the places of the claims that some data would break at rest */
-    Repairs(Moves moves, Function<Store, Set<Integer>> broken) {
+    /** @param judge gives a judgement of each claim that must hold at rest, in order */
+    Repairs(Moves moves, Function<Store, List<Judgement>> judge) {
         this.moves = moves;
-        this.broken = broken;
+        this.judge = judge;
     }
 
     /**
-     * Whether the workers can mend all claims, or this one for good. In the second case the design
-     * still fails, but for a claim that they never mend.
+     * Looks for a way to mend all claims, or this one for good. In the second case the design
+     * still fails, but for a claim that is never mended.
      *
-     * @throws TooManyRounds if the design's budget is spent
+     * @param claim the place of a broken claim among the judgements
      */
-    boolean canMend(World world, int claim) {
-        return reaches(new Future(world, Set.of(), broken.apply(world.store())), later ->
-                later.owed().isEmpty() || !reaches(later, last -> last.owed().contains(claim)));
+    Finding search(World world, int claim) {
+        var search = new Futures(claim, world.running(), _ -> true, true);
+        return search.from(world, later -> !search.isBroken(later)
+                && (judge.apply(later.store()).stream().allMatch(Judgement::holds)
+                        || search.from(later, search::isBroken) == Finding.NONE));
     }
 
-    private boolean reaches(Future first, Predicate<Future> isWanted) {
-        if (isWanted.test(first)) return true;
-        var seen = new HashSet<>(List.of(shape(first)));
-        var waiting = new ArrayDeque<>(List.of(first));
-        while (!waiting.isEmpty()) {
-            Steps.poll();
-            for (Future later : after(waiting.remove())) {
-                if (!seen.add(shape(later))) continue;
-                if (isWanted.test(later)) return true;
-                waiting.add(later);
+    /** What these workers and the expiry of these keys can do to a claim. */
+    private final class Futures {
+        private final int claim;
+        private final List<Integer> workers;
+        private final Predicate<Key> mayExpire;
+        private final boolean skipsTakeovers;
+
+        Futures(int claim, List<Integer> workers, Predicate<Key> mayExpire,
+                boolean skipsTakeovers) {
+            this.claim = claim;
+            this.workers = workers;
+            this.mayExpire = mayExpire;
+            this.skipsTakeovers = skipsTakeovers;
+        }
+
+        boolean isBroken(World world) {
+            return !judge.apply(world.store()).get(claim).holds();
+        }
+
+        Finding from(World first, Predicate<World> isWanted) {
+            var seen = new HashSet<>(List.of(shape(first)));
+            var waiting = new ArrayDeque<>(List.of(first));
+            while (!waiting.isEmpty()) {
+                Steps.poll();
+                if (seen.size() > MOST_STATES) return Finding.NONE_NEARBY;
+                for (World later : after(waiting.remove())) {
+                    if (!seen.add(shape(later))) continue;
+                    if (isWanted.test(later)) return Finding.FOUND;
+                    waiting.add(later);
+                }
             }
+            return Finding.NONE;
         }
-        return false;
-    }
 
-    private Shape shape(Future future) {
-        Store data = future.world().store().map((key, value) -> Ids.isCounter(key) ? null : value);
-        return new Shape(Ids.numbered(data.text(), moves.start.store().text()),
-                future.world().attempts(), future.expired(), future.owed());
-    }
-
-    /** An expiry that mends a claim is left out: stale data is a bug even if it has a TTL. */
-    private List<Future> after(Future now) {
-        World world = now.world();
-        var later = new ArrayList<Future>();
-        var read = new TreeSet<Key>();
-        for (int worker : world.running()) {
-            Round round = round(world, worker);
-            read.addAll(round.read());
-            round.ends().stream().filter(end -> counts(now, worker, end))
-                    .forEach(end -> later.add(afterRound(now, end)));
-        }
-        read.retainAll(moves.design.expiring(world.store()));
-        for (Key key : read) {
-            Store store = world.store().expired(List.of(key));
-            var expired = new HashSet<>(now.expired());
-            if (store.get(key) == null) expired.add(key);
-            if (mendsNothing(now, store)) {
-                later.add(new Future(world.with(store), expired, now.owed()));
+        private List<World> after(World world) {
+            var later = new ArrayList<World>();
+            var locks = new TreeSet<Key>();
+            for (int worker : workers) {
+                Round round = round(world, worker);
+                locks.addAll(round.read());
+                for (World end : round.ends()) {
+                    boolean mends = isBroken(world) && !isBroken(end);
+                    if (!(skipsTakeovers && mends && isUndone(end, worker))) later.add(end);
+                }
             }
+            locks.retainAll(moves.design.expiring(world.store()));
+            List<Judgement> judgements = judge.apply(world.store());
+            for (int place = 0; place < judgements.size(); place++) {
+                Judgement one = judgements.get(place);
+                if (place == claim || !one.holds()) locks.removeAll(one.leasesRead());
+            }
+            locks.stream().filter(mayExpire)
+                    .forEach(key -> later.add(world.with(world.store().expired(List.of(key)))));
+            return later;
         }
-        return later;
+
+        /** Whether rivals break the claim again when they win the locks that this worker holds. */
+        private boolean isUndone(World mended, int worker) {
+            List<Integer> rivals = workers.stream().filter(other -> other != worker).toList();
+            return new Futures(claim, rivals, round(mended, worker).read()::contains, false)
+                    .from(mended, this::isBroken) == Finding.FOUND;
+        }
     }
 
-    /**
-     * A round is no repair if refilling the expired keys would have been enough, or if it is a
-     * takeover that a rival undoes once the same locks have expired again.
-     */
-    private boolean counts(Future now, int worker, World end) {
-        if (mendsNothing(now, end.store())) return true;
-        Store refilled = now.world().store();
-        for (Key key : now.expired()) refilled = refilled.with(key, end.store().get(key));
-        if (!mendsNothing(now, refilled)) return false;
-        List<Key> locks = now.expired().stream()
-                .filter(key -> end.store().get(key) instanceof Lease).toList();
-        World vacant = end.with(end.store().expired(locks));
-        // A claim that needs the lock is broken by its expiry, and not by a rival.
-        if (mendsNothing(now, vacant.store())) return true;
-        return end.running().stream().filter(rival -> rival != worker).noneMatch(rival ->
-                round(vacant, rival).ends().stream()
-                        .allMatch(undone -> mendsNothing(now, undone.store())));
-    }
-
-    private boolean mendsNothing(Future now, Store store) {
-        return broken.apply(store).containsAll(now.owed());
-    }
-
-    private Future afterRound(Future now, World end) {
-        var expired = new HashSet<>(now.expired());
-        expired.removeIf(key -> end.store().get(key) != null);
-        var owed = new HashSet<>(broken.apply(end.store()));
-        owed.removeIf(claim -> !now.owed().contains(claim)
-                && broken.apply(now.world().store()).contains(claim));
-        return new Future(end, expired, owed);
+    private Shape shape(World world) {
+        Store data = world.store().map((key, value) -> Ids.isCounter(key) ? null : value);
+        return new Shape(data.keys(), Ids.numbered(data.text(), moves.start.store().text()),
+                world.attempts());
     }
 
     private Round round(World from, int worker) {
         return rounds.computeIfAbsent(new Turn(from, worker), _ -> {
-            if (rounds.size() >= moves.design.mostStates() / STATES_PER_ROUND + FREE_ROUNDS) {
-                throw new TooManyRounds();
-            }
             var ends = new ArrayList<World>();
             moves.leasesRead.clear();
             moves.endsWith(new Moves.Move(from, List.of()), worker, last -> ends.add(last.to()));

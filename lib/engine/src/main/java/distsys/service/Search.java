@@ -85,14 +85,6 @@ final class Search {
     }
 
     private Verdict run() {
-        try {
-            return search();
-        } catch (Repairs.TooManyRounds limit) {
-            return Verdict.unknown(moves, visited.size(), searched, limit.getMessage());
-        }
-    }
-
-    private Verdict search() {
         offer(null, new Move(moves.start, List.of()), 0, 0);
         for (int faults = 0; faults <= design.mostFaults(); faults++) {
             while (!queue.isEmpty() && queue.peek().faults() == faults) {

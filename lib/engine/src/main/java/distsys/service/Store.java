@@ -3,6 +3,7 @@ package distsys.service;
 import distsys.trace.Canon;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -87,6 +88,11 @@ final class Store {
     /** Must not be changed. */
     SortedMap<Key, Object> group(String part, String group) {
         return values.subMap(new Key(part, group, ""), new Key(part, group + '\0', ""));
+    }
+
+    /** Must not be changed. */
+    Set<Key> keys() {
+        return values.keySet();
     }
 
     List<Key> expiring() {

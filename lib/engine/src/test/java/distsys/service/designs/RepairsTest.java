@@ -94,11 +94,11 @@ class RepairsTest {
         String report = design.budget(50_000).check().text();
         assertTrue(report.startsWith("“good” does not hold"), report);
 
-        report = new Design().faults(0).budget(1_000)
+        report = new Design().faults(0)
                 .given(() -> IntStream.range(0, 12).forEach(i -> redis.setEx("s" + i, i)))
                 .worker("A", () -> IntStream.range(0, 12).forEach(i -> redis.get("s" + i)))
                 .atRest("good", () -> orders.get("o") != null).check().text();
-        assertTrue(report.contains("too many ways for keys to expire"), report);
+        assertTrue(report.contains("no worker repairs it in the nearest 2,000 states"), report);
     }
 
     @Test void aLockMayMakeAWorkerChangeLess() {
@@ -208,13 +208,36 @@ class RepairsTest {
     }
 
     @Test void aTakeoverThatARivalUndoesIsNoRepair() {
-        Function<String, Runnable> lead = me -> () -> {
+        Function<String, Runnable> atOnce = me -> () -> {
             if (redis.setNxEx("leader", me)) redis.setEx("address", me);
         };
-        String report = new Design().faults(0)
-                .worker("A", lead.apply("A")).worker("B", lead.apply("B"))
-                .atRest("not B", () -> !"B".equals(redis.get("address"))).check().text();
-        assertTrue(report.startsWith("“not B” does not hold"), report);
+        Function<String, Runnable> inTwoRounds = me -> () -> {
+            if (me.equals(redis.get("leader"))) redis.setEx("address", me);
+            else redis.setNxEx("leader", me);
+        };
+        BooleanSupplier isNotB = () -> !"B".equals(redis.get("address"));
+        BooleanSupplier isLedButNotByB = () -> redis.hasTtl("leader") && isNotB.getAsBoolean();
+        for (Function<String, Runnable> lead : List.of(atOnce, inTwoRounds)) {
+            for (BooleanSupplier claim : List.of(isNotB, isLedButNotByB)) {
+                String report = new Design().faults(0).worker("A", lead.apply("A"))
+                        .worker("B", lead.apply("B")).atRest("not B", claim).check().text();
+                assertTrue(report.startsWith("“not B” does not hold"), report);
+            }
+        }
+    }
+
+    @Test void aForgottenInvalidationIsNotRepairedByTheTtl() {
+        Rows<String> rows = db.table("rows");
+        String report = new Design().faults(0).given(() -> {
+            List.of("price", "index").forEach(name -> rows.put(name, "old"));
+            redis.setEx("price", "old");
+        }).request("edit", () -> rows.put("price", "new")).worker("warm", () -> {
+            if (redis.get("price") == null) redis.setEx("price", rows.get("price"));
+        }).worker("push", () -> {
+            if (redis.get("price") instanceof String price) rows.put("index", price);
+        }).atRest("fresh", () -> !"old".equals(redis.get("price"))
+                && rows.get("index").equals("new")).check().text();
+        assertTrue(report.startsWith("“fresh” does not hold"), report);
     }
 
     @Test void keysThatNoWorkerReadsCostNothing() {
