@@ -130,3 +130,10 @@ test('a wrap-up keeps answers, moves and a summary, and reports them',
   await expect.poll(() => ending.scrollIntoViewIfNeeded().then(() => ending.textContent()))
     .toMatch(/0 of \d+ problems solved.*To look at again.*Problem: Stamp this diagram/);
 });
+
+test('our copy of a lesson offers the learner’s own', { tag: '@full' }, async ({ page, lab }) => {
+  await lab.showWithoutKernel(`../../notebooks/${WRAP_UP}`);
+  await page.getByRole('button', { name: 'Open my copy' }).click();
+  await expect(page).toHaveURL(/browser-desk-.*19u-wrap-up/);
+  await expect(page.getByRole('button', { name: 'Open my copy' })).toHaveCount(0);
+});
