@@ -22,8 +22,9 @@ final class Claims {
      * What a claim says of some data.
      *
      * @param failure a sentence without a full stop; null if the claim holds
+     * @param read    the keys that the claim has looked at
      */
-    record Judgement(String failure, Set<Store.Key> leasesRead) {
+    record Judgement(String failure, Set<Store.Key> read) {
 
         boolean holds() {
             return failure == null;
@@ -84,7 +85,7 @@ final class Claims {
             if (claim.isOnlyAtRest() != isAtRest) continue;
             var read = new HashSet<Store.Key>();
             var work = new Workspace(store, Store.NOBODY);
-            work.onLeaseRead = read::add;
+            work.onRead = read::add;
             judgements.add(new Judgement(failure(claim, work), Set.copyOf(read)));
         }
         return judgements;

@@ -30,7 +30,7 @@ public final class Data {
     public <T> SequencedMap<String, T> all() {
         var all = new LinkedHashMap<String, T>();
         work.store.group(part, group).forEach((key, value) -> {
-            if (value instanceof Lease) work.onLeaseRead.accept(key);
+            if (value instanceof Lease) work.onRead.accept(key);
             all.put(key.name(), (T) unwrapped(value));
         });
         return all;

@@ -64,7 +64,7 @@ public final class Design extends Copyable<Design> {
         var site = new Throwable();
         Caller.take("", "waits until " + what, Kind.SAFE, data -> {
             var copy = new Workspace(data.work.store, Store.NOBODY);
-            copy.onLeaseRead = data.work.onLeaseRead;
+            copy.onRead = data.work.onRead;
             data.await(Caller.directly(copy, condition::getAsBoolean));
             if (copy.store.equals(data.work.store)) return Call.OK;
             throw new Refusal("the condition “" + what + "” changes a part", site,

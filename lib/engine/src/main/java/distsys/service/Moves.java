@@ -10,11 +10,11 @@ import distsys.service.Store.Lease;
 import distsys.service.World.Delayed;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -36,10 +36,10 @@ final class Moves {
     final Outside outside = new Outside();
     /** Those that have ended an attempt. */
     final Set<String> conflicts = new LinkedHashSet<>();
-    /** The expiring keys that calls have read since this was last cleared. */
-    final Set<Key> leasesRead = new HashSet<>();
     final Ids ids;
     final Design design;
+    /** See {@link Workspace#onRead}. */
+    Consumer<Key> onRead = _ -> {};
     private final Answer timeout = new Answer(null, new Timeout());
     /** So that worlds with equal data share it, and are compared quickly. */
     private final Map<Store, Store> stores = new HashMap<>();
@@ -136,6 +136,19 @@ final class Moves {
             if (attempt.isBug()) return false;
             return attempt.answers.isEmpty() ? isWanted.test(move) : endsWith(move, who, isWanted);
         });
+    }
+
+    /** Where the rest of a worker's round can end, if it runs alone. */
+    List<World> endsOfRound(World from, int who, Consumer<Key> reads) {
+        Consumer<Key> usual = onRead;
+        onRead = reads;
+        try {
+            var ends = new ArrayList<World>();
+            endsWith(new Move(from, List.of()), who, last -> ends.add(last.to()));
+            return ends;
+        } finally {
+            onRead = usual;
+        }
     }
 
     /** What would be left of the data after a long time. */

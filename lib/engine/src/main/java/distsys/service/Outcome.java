@@ -21,7 +21,7 @@ record Outcome(Attempt asker, Answer answer, Store store) {
         for (List<Integer> script = List.of(); script != null; script = scripts.poll()) {
             var work = new Workspace(world.store(), caller, script, scripts::add, asker ->
                     moves.ids.fresh(asker, id -> attempt.remembers(id) || world.remembers(id)));
-            work.onLeaseRead = moves.leasesRead::add;
+            work.onRead = moves.onRead;
             outcomes.add(of(attempt, work));
         }
         return outcomes;

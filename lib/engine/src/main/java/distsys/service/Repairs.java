@@ -22,14 +22,14 @@ import java.util.function.Predicate;
 final class Repairs {
 
     /** Of one search, which tries the nearest first. */
-    static final int MOST_STATES = 2_000;
+    static final int MOST_STATES = 5_000;
 
     enum Finding { FOUND, NONE, NONE_NEARBY }
 
     /** What worlds that differ only in their new ids have in common. */
     private record Shape(Set<Key> keys, String data, List<Attempt> attempts) {}
 
-    /** @param read the expiring keys on which its course depends */
+    /** @param read the keys on which its course depends */
     private record Round(List<World> ends, Set<Key> read) {}
 
     private record Turn(World from, int worker) {}
@@ -45,69 +45,97 @@ final class Repairs {
     }
 
     /**
-     * Looks for a way to mend all claims, or this one for good. In the second case the design
-     * still fails, but for a claim that is never mended.
+     * Looks for a way to mend all claims. Failing that, it is enough to mend this one for good
+     * while another stays broken, so that the other is blamed.
      *
      * @param claim the place of a broken claim among the judgements
      */
     Finding search(World world, int claim) {
-        var search = new Futures(claim, world.running(), _ -> true, true);
-        return search.from(world, later -> !search.isBroken(later)
-                && (judge.apply(later.store()).stream().allMatch(Judgement::holds)
-                        || search.from(later, search::isBroken) == Finding.NONE));
+        Finding ofAll = new Inquiry(claim, true).run(world);
+        if (ofAll == Finding.FOUND || judge.apply(world.store()).size() == 1) return ofAll;
+        Finding ofOne = new Inquiry(claim, false).run(world);
+        return ofOne == Finding.NONE ? ofAll : ofOne;
     }
 
-    /** What these workers and the expiry of these keys can do to a claim. */
-    private final class Futures {
+    /** One search, with those that it needs on the way. They share its limit. */
+    private final class Inquiry {
         private final int claim;
-        private final List<Integer> workers;
-        private final Predicate<Key> mayExpire;
-        private final boolean skipsTakeovers;
+        private final boolean mendsAll;
+        /** The claims that are to be mended, and all keys that they have read so far. */
+        private final Set<Integer> claims = new HashSet<>();
+        private final Set<Key> data = new HashSet<>();
+        private int states;
 
-        Futures(int claim, List<Integer> workers, Predicate<Key> mayExpire,
-                boolean skipsTakeovers) {
+        Inquiry(int claim, boolean mendsAll) {
             this.claim = claim;
-            this.workers = workers;
-            this.mayExpire = mayExpire;
-            this.skipsTakeovers = skipsTakeovers;
+            this.mendsAll = mendsAll;
+            claims.add(claim);
         }
 
-        boolean isBroken(World world) {
-            return !judge.apply(world.store()).get(claim).holds();
+        Finding run(World world) {
+            Predicate<World> isMended = mendsAll ? this::isSound : this::leavesOnlyOthers;
+            while (true) {
+                int known = data.size();
+                if (!reaches(world, world.running(), _ -> true, isMended)) {
+                    return states > MOST_STATES ? Finding.NONE_NEARBY : Finding.NONE;
+                }
+                // A claim like a && b reads b only once a holds, perhaps after b has expired.
+                if (data.size() == known) return Finding.FOUND;
+            }
         }
 
-        Finding from(World first, Predicate<World> isWanted) {
+        private boolean leavesOnlyOthers(World world) {
+            return !isSound(world) && !reaches(world, world.running(), _ -> true, this::isBroken)
+                    && states <= MOST_STATES;
+        }
+
+        private List<Judgement> judged(World world) {
+            List<Judgement> all = judge.apply(world.store());
+            for (int place = 0; place < all.size(); place++) {
+                if (mendsAll && !all.get(place).holds()) claims.add(place);
+                if (claims.contains(place)) data.addAll(all.get(place).read());
+            }
+            return all;
+        }
+
+        private boolean isBroken(World world) {
+            return !judged(world).get(claim).holds();
+        }
+
+        private boolean isSound(World world) {
+            return judged(world).stream().allMatch(Judgement::holds);
+        }
+
+        private boolean reaches(World first, List<Integer> workers, Predicate<Key> mayExpire,
+                                Predicate<World> isWanted) {
+            if (isWanted.test(first)) return true;
             var seen = new HashSet<>(List.of(shape(first)));
             var waiting = new ArrayDeque<>(List.of(first));
-            while (!waiting.isEmpty()) {
+            while (!waiting.isEmpty() && states <= MOST_STATES) {
                 Steps.poll();
-                if (seen.size() > MOST_STATES) return Finding.NONE_NEARBY;
-                for (World later : after(waiting.remove())) {
+                for (World later : after(waiting.remove(), workers, mayExpire)) {
                     if (!seen.add(shape(later))) continue;
-                    if (isWanted.test(later)) return Finding.FOUND;
+                    states++;
+                    if (isWanted.test(later)) return true;
                     waiting.add(later);
                 }
             }
-            return Finding.NONE;
+            return false;
         }
 
-        private List<World> after(World world) {
+        private List<World> after(World world, List<Integer> workers, Predicate<Key> mayExpire) {
+            boolean isBroken = isBroken(world);
             var later = new ArrayList<World>();
             var locks = new TreeSet<Key>();
             for (int worker : workers) {
                 Round round = round(world, worker);
                 locks.addAll(round.read());
                 for (World end : round.ends()) {
-                    boolean mends = isBroken(world) && !isBroken(end);
-                    if (!(skipsTakeovers && mends && isUndone(end, worker))) later.add(end);
+                    if (!isBroken || isBroken(end) || !isUndone(end, worker)) later.add(end);
                 }
             }
             locks.retainAll(moves.design.expiring(world.store()));
-            List<Judgement> judgements = judge.apply(world.store());
-            for (int place = 0; place < judgements.size(); place++) {
-                Judgement one = judgements.get(place);
-                if (place == claim || !one.holds()) locks.removeAll(one.leasesRead());
-            }
+            locks.removeAll(data);
             locks.stream().filter(mayExpire)
                     .forEach(key -> later.add(world.with(world.store().expired(List.of(key)))));
             return later;
@@ -115,9 +143,9 @@ final class Repairs {
 
         /** Whether rivals break the claim again when they win the locks that this worker holds. */
         private boolean isUndone(World mended, int worker) {
-            List<Integer> rivals = workers.stream().filter(other -> other != worker).toList();
-            return new Futures(claim, rivals, round(mended, worker).read()::contains, false)
-                    .from(mended, this::isBroken) == Finding.FOUND;
+            List<Integer> rivals = mended.running().stream().filter(one -> one != worker).toList();
+            return reaches(mended, rivals, round(mended, worker).read()::contains, this::isBroken)
+                    || states > MOST_STATES;
         }
     }
 
@@ -129,10 +157,8 @@ final class Repairs {
 
     private Round round(World from, int worker) {
         return rounds.computeIfAbsent(new Turn(from, worker), _ -> {
-            var ends = new ArrayList<World>();
-            moves.leasesRead.clear();
-            moves.endsWith(new Moves.Move(from, List.of()), worker, last -> ends.add(last.to()));
-            return new Round(ends, Set.copyOf(moves.leasesRead));
+            var read = new HashSet<Key>();
+            return new Round(moves.endsOfRound(from, worker, read::add), read);
         });
     }
 }

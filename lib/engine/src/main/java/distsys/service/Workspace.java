@@ -25,7 +25,8 @@ final class Workspace {
     private final List<Integer> chosen = new ArrayList<>();
     /** So that one block of calls gets different ids. */
     int idsTried;
-    Consumer<Store.Key> onLeaseRead = _ -> {};
+    /** Is told of each key that is asked for by name, and each expiring one in a scan. */
+    Consumer<Store.Key> onRead = _ -> {};
 
     /**
      * @param script       the first choices; any further ones take their first option
@@ -50,9 +51,8 @@ final class Workspace {
 
     /** The key's value, or its lease if it can expire. */
     Object read(Store.Key key) {
-        Object value = store.get(key);
-        if (value instanceof Store.Lease) onLeaseRead.accept(key);
-        return value;
+        onRead.accept(key);
+        return store.get(key);
     }
 
     Object apply(Call call) {

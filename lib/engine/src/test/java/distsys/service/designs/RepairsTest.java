@@ -95,10 +95,10 @@ class RepairsTest {
         assertTrue(report.startsWith("“good” does not hold"), report);
 
         report = new Design().faults(0)
-                .given(() -> IntStream.range(0, 12).forEach(i -> redis.setEx("s" + i, i)))
-                .worker("A", () -> IntStream.range(0, 12).forEach(i -> redis.get("s" + i)))
+                .given(() -> IntStream.range(0, 13).forEach(i -> redis.setEx("s" + i, i)))
+                .worker("A", () -> IntStream.range(0, 13).forEach(i -> redis.get("s" + i)))
                 .atRest("good", () -> orders.get("o") != null).check().text();
-        assertTrue(report.contains("no worker repairs it in the nearest 2,000 states"), report);
+        assertTrue(report.contains("no worker repairs it in the nearest 5,000 states"), report);
     }
 
     @Test void aLockMayMakeAWorkerChangeLess() {
@@ -238,6 +238,38 @@ class RepairsTest {
         }).atRest("fresh", () -> !"old".equals(redis.get("price"))
                 && rows.get("index").equals("new")).check().text();
         assertTrue(report.startsWith("“fresh” does not hold"), report);
+    }
+
+    @Test void theOrderOfAClaimsPartsMakesNoDifference() {
+        Rows<String> revoked = db.table("revoked");
+        List<String> tokens = List.of("access", "refresh");
+        Runnable issue = () -> tokens.forEach(name -> redis.setEx(name, Design.uuid()));
+        for (List<String> order : List.of(tokens, tokens.reversed())) {
+            String report = new Design().faults(0).given(issue)
+                    .given(() -> tokens.forEach(name -> revoked.put(name, redis.get(name))))
+                    .worker("A", () -> redis.atomically("reissue", () -> {
+                        if (redis.get("refresh") == null) issue.run();
+                    })).atRest("valid", () -> order.stream()
+                            .noneMatch(name -> revoked.get(name).equals(redis.get(name))))
+                    .check().text();
+            assertTrue(report.startsWith("“valid” does not hold.\nThe shortest such run has 0"),
+                    report);
+        }
+    }
+
+    @Test void aBrokenClaimAboutALockDoesNotGetAnotherBlamed() {
+        Rows<String> revoked = db.table("revoked");
+        BooleanSupplier isValid = () -> !revoked.get("token").equals(redis.get("token"));
+        String report = new Design().faults(0).given(() -> {
+            List.of("token", "lock").forEach(name -> redis.setEx(name, Design.uuid()));
+            revoked.put("token", redis.get("token"));
+        }).worker("A", () -> {
+            if (redis.setNxEx("lock", "A") && !isValid.getAsBoolean()) {
+                redis.setEx("token", Design.uuid());
+            }
+        }).atRest("valid", isValid).atRest("unlocked", () -> redis.get("lock") == null)
+                .check().text();
+        assertTrue(report.startsWith("“unlocked” does not hold"), report);
     }
 
     @Test void keysThatNoWorkerReadsCostNothing() {
