@@ -82,6 +82,15 @@ class FaultIntervalsTest {
                 trace.faults().stream().map(f -> millis(f.begin().time(), f.endOr(-1))).toList());
     }
 
+    @Test void aNodeRestartsAlthoughAnotherCrashIsArmedWhileItIsDown() {
+        var cluster = THREE.fault(new Fault.CrashInside(ms(90), ms(200), 0, 1),
+                new Fault.CrashInside(ms(150), ms(300), 0, 0));
+        Trace trace = cluster.run().trace();
+        assertEquals(List.of(new Down(100_000_000, 200_000_000, false)),
+                Down.of(trace, NodeId.of(0)));
+        assertEquals(trace.digest(), cluster.replay(trace).trace().digest());
+    }
+
     @Test void aReplayFailsWhereAFaultOrAChangedMessageFailedTheRun() {
         class Changing extends Node<List<String>> {
             @Override protected void start() {

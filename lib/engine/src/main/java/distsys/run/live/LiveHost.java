@@ -83,7 +83,7 @@ final class LiveHost implements Host {
 
     @Override public boolean crashAfter(int effects) {
         boolean crashed = crashedInside;
-        crashedInside = false;
+        crashedInside = crashed && !up && effects != NEVER;
         this.effects = effects;
         return crashed;
     }

@@ -313,7 +313,7 @@ final class SimNode implements Context, Host {
 
     @Override public boolean crashAfter(int effects) {
         boolean crashed = trouble().crashedInside && !up;
-        trouble.crashedInside = false;
+        trouble.crashedInside = crashed && effects != NEVER;
         trouble.effects = effects;
         return crashed;
     }

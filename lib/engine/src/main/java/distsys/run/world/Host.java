@@ -21,7 +21,8 @@ public interface Host {
     /**
      * From now on it completes this many sends and syncs and crashes instead of the next one, or {@link #NEVER}.
      *
-     * @return whether it has crashed so since it was last told, and has not started again
+     * @return whether it has crashed so since it was last told {@link #NEVER}, and has not started again. Another number doesn't make it
+     *         forget that, or a fault that begins while it is down would keep it down for good
      */
     boolean crashAfter(int effects);
 
