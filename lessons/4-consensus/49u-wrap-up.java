@@ -230,7 +230,7 @@ shares.joinOn("cluster", "range").leftOuter(paper.table())
 // A sweep's table has a row for each run, with the columns `cluster`, `range` (in ms) and `split` (1 or 0).
 //
 // - `measure` returns one row for each cluster and range that you have tried, with the share of split votes as a third column. That share must
-//   be the mean of all its runs, and there must be at least 400.
+//   be the mean of all its runs, and there must be at least 400 runs. Each cluster needs a share that is neither 0 nor 1.
 // - For each cluster, two neighbouring rows must enclose the answer: at least 10% at one range, and at most 10% at a range that is at most
 //   25% wider.
 // - `plot` draws that table: one series for each cluster, under its name, with rising ranges as x and shares as y. Give both axes a title.

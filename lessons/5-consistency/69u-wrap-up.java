@@ -181,7 +181,7 @@ shares.joinOn("store", "wait").leftOuter(paper.table())
 // A sweep's table has a row for each run, with the columns `store`, `wait` (in ms) and `fresh` (1 or 0).
 //
 // - `measure` returns one row for each store and wait that you have tried, with the share of fresh reads as a third column. That share must be
-//   the mean of all its runs, and there must be at least 400.
+//   the mean of all its runs, and there must be at least 400 runs.
 // - Each curve begins with a wait of 0, and reaches 99%. It has no gap: from one row to the next, the wait at most doubles (or goes from 0 to
 //   1), or else the share rises by at most 0.25.
 // - `plot` draws that table: one series for each store, under its name, with rising waits as x and shares as y. Give both axes a title.

@@ -89,18 +89,26 @@ public abstract class FigureExercise implements Exercise {
         for (Point row : result.findings().rows()) requireMean(row, result.runs().behind(row));
         for (String system : result.runs().terms().systems()) {
             List<Point> curve = result.curve(system);
-            // The shares at the extremes could be guessed.
-            if (curve.stream().map(Point::setting).distinct().count() > 1
-                    && curve.stream().anyMatch(row ->
-                            row.share() > ROUNDING && row.share() < 1 - ROUNDING)) {
-                continue;
+            String name = columns.system() + " " + system;
+            if (curve.stream().map(Point::setting).distinct().count() < 2) {
+                throw broken("no-curve", "A curve is missing.",
+                        "The table needs at least two rows for " + name + ".").against("means");
             }
-            throw broken("no-curve", "A curve is missing.", "The table needs at least two rows for "
-                    + columns.system() + " " + system
-                    + ", and at least one share must be neither 0 nor 1.")
-                    .against("means");
+            // The shares at the extremes could be guessed.
+            if (curve.stream().allMatch(row -> row.share() < ROUNDING
+                    || row.share() > 1 - ROUNDING)) {
+                throw broken("no-curve", "A curve has only shares of 0 or 1.", "For " + name
+                        + ", " + nextSetting(curve) + ".").against("means");
+            }
         }
         return result;
+    }
+
+    private String nextSetting(List<Point> curve) {
+        int first = curve.getFirst().setting(), last = curve.getLast().setting();
+        boolean isFlat = curve.stream().map(row -> Math.round(row.share())).distinct().count() == 1;
+        return "try a " + columns.setting() + (isFlat ? " well outside " + first + " to " + last
+                : " between a row of 0 and a row of 1");
     }
 
     /** An answer may have overridden the method that makes them. */
@@ -156,7 +164,8 @@ public abstract class FigureExercise implements Exercise {
 
     @Order(1)
     @Property(kind = Kind.EXPERIMENT, points = 2, hints = {
-        "Where does the row in the report come from?",
+        "Where does the row in the report come from? And does each curve have a share that is "
+                + "neither 0 nor 1?",
         "Append every sweep to one table, and group that by its first two columns. A share of n "
                 + "runs is within 1/√n of the truth, 19 times out of 20.",
         "Give each sweep 400 runs, and return runs.summarize(third, mean).by(first, second), with "

@@ -83,7 +83,8 @@ public final class SplitVotesExercise extends FigureExercise {
     void pinned(Trials<Experiment> trials) {
         var found = new TreeMap<String, String>();
         eachCurve(trials, (name, rows) -> {
-            String nearest = "No range has at least 10%, with at most 10% at the next wider one.";
+            String nearest = "No range has at least 10%, with at most 10% at the next wider one. "
+                    + "Try ranges beyond yours.";
             for (int i = 1; i < rows.size(); i++) {
                 Point low = rows.get(i - 1), high = rows.get(i);
                 // Exactly 10% counts on both sides, since a mean may be rounded either way.

@@ -163,7 +163,8 @@ public final class StubExercise implements Exercise {
                     throw miscounted("remembered-too-small", "remembered() is too small.", served, run);
                 }
                 if (served.remembered() > served.needed()) {
-                    throw miscounted("too-much-remembered", "Too much is remembered.", served, run);
+                    throw miscounted("too-much-remembered", served.waits() ? "Too much is remembered."
+                            : "Too much is remembered after a late copy.", served, run);
                 }
             }
         });
@@ -181,7 +182,8 @@ public final class StubExercise implements Exercise {
 
     private static void requireOnce(Served served, List<Served> run) {
         if (served.times() < 2) return;
-        throw wrong("request-carried-out-twice", "A request is carried out twice.", served, run)
+        throw wrong("request-carried-out-twice", served.waits() ? "A request is carried out twice." : "A late copy is carried out again.",
+                served, run)
                 .becauseOfCall(served.call(), "Its work has now been done " + served.times() + " times.")
                 .expected("once", served.times() + " times");
     }
