@@ -75,7 +75,8 @@ public final class MutableValues {
             case 12 -> new Pair(new AtomicInteger(), BitSet.valueOf(new long[] {5}));
             case 13 -> box(left);
             case 14 -> new Window(Collections.unmodifiableList(both), both);
-            case 15 -> new Pair(both.subList(0, 1), 0);
+            // A box is in no other list. A shared Integer may be, and then the disk refuses the view.
+            case 15 -> new Pair(new ArrayList<>(List.of(box(left), right)).subList(0, 1), 0);
             case 16 -> new Window(both.reversed(), both);
             case 17 -> new ConcurrentHashMap<>(Map.of("a", left));
             default -> new Pair(ByteBuffer.allocate(2), left);
