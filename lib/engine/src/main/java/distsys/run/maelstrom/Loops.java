@@ -34,8 +34,11 @@ public final class Loops {
     private static final long SLOW_WARNING = Duration.ofSeconds(4).toNanos();
     /** Nanoseconds between two checks of the heap, each of which takes a lock. */
     private static final long HEAP_CHECK_INTERVAL = Duration.ofMillis(1).toNanos();
-    /** The rest of the heap is needed to report the failure, since the node's fields may keep what the loop has allocated. */
-    private static final double FULL_HEAP = 0.9;
+    /**
+     * The rest of the heap is needed to report the failure, since the node's fields may keep what the loop has allocated. The serial
+     * collector can give up when only 92% is in use, and {@link Heap} looks halfway between this share and all of it.
+     */
+    private static final double FULL_HEAP = 0.75;
     private static final String WARNING = "a handler is still running after ", LAST_SEEN = "last seen in the loop at ";
 
     private static final ThreadLocal<Usage> USAGE = ThreadLocal.withInitial(Usage::new);
