@@ -93,8 +93,10 @@ class RegradingTest extends QuickWeek {
             default -> List.of();
         };
         if (option.isEmpty()) {
-            resubmit(student, pick(CLOCK, LOCK));
-            return option;
+            String changed = pick(CLOCK, LOCK);
+            resubmit(student, changed);
+            // A mark by hand waits once its answer has changed, so the instructor repeats it.
+            return settings.getOrDefault("--mark" + student + "/" + changed, option);
         }
         if (option.getFirst().equals("--mark") && id.equals(READING)) {
             option = Stream.concat(option.stream(), Stream.of("--exercise", READING)).toList();
