@@ -34,6 +34,7 @@ class RegradingTest extends QuickWeek {
     /** How many more hand-ins are graded before the run is interrupted. */
     private final AtomicInteger untilInterrupted = new AtomicInteger(Integer.MAX_VALUE);
     private Random random;
+    private boolean mustFinish;
 
     /** The points depend on the answer and the seeds, so a result that is wrongly kept shows. */
     private Result seeded(Task task, String key) throws IOException {
@@ -95,8 +96,10 @@ class RegradingTest extends QuickWeek {
         if (option.isEmpty()) {
             String changed = pick(CLOCK, LOCK);
             resubmit(student, changed);
-            // A mark by hand waits once its answer has changed, so the instructor repeats it.
-            return settings.getOrDefault("--mark" + student + "/" + changed, option);
+            // A mark by hand waits once its answer has changed, until a whole run has repeated it.
+            option = settings.getOrDefault("--mark" + student + "/" + changed, option);
+            mustFinish = !option.isEmpty();
+            return option;
         }
         if (option.getFirst().equals("--mark") && id.equals(READING)) {
             option = Stream.concat(option.stream(), Stream.of("--exercise", READING)).toList();
@@ -114,7 +117,8 @@ class RegradingTest extends QuickWeek {
     private void runOrInterrupt(List<String> options) throws Exception {
         var words = new ArrayList<Object>(List.of(in));
         words.addAll(options);
-        int how = random.nextInt(6);
+        int how = mustFinish ? -1 : random.nextInt(6);
+        mustFinish = false;
         if (how == 0) untilInterrupted.set(random.nextInt(3));
         if (how == 1) words.addAll(List.of("--share", pick("1/2", "2/2")));
         // A folder in the place of a page ends the run when it has written only some of its files.
