@@ -155,10 +155,13 @@ final class Claims {
 
     /** Workers that only renew ids count as idle, but a new id may mend a claim. */
     private Finding repair(World world) {
-        List<Judgement> judgements = judgedAtRest(world.store());
-        int first = (int) judgements.stream().takeWhile(Judgement::holds).count();
-        return first == judgements.size() ? Finding.NONE
-                : repair.computeIfAbsent(world, _ -> repairs.search(world, first));
+        return judgedAtRest(world.store()).stream().allMatch(Judgement::holds) ? Finding.NONE
+                : repair.computeIfAbsent(world, repairs::search);
+    }
+
+    /** How many states it has visited in search of repairs. */
+    int states() {
+        return repairs.states();
     }
 
     private static Move afterExpiry(World world, Store.Key key) {

@@ -23,6 +23,9 @@ final class Repairs {
 
     /** Of one search, which tries the nearest first. */
     static final int MOST_STATES = 5_000;
+    /** Of a search for a relapse. Proving that there is none would try every set of keys. */
+    private static final int MOST_FOR_RELAPSE = 500;
+    private static final int ALL = -1;
 
     enum Finding { FOUND, NONE, NONE_NEARBY }
 
@@ -37,6 +40,7 @@ final class Repairs {
     private final Moves moves;
     private final Function<Store, List<Judgement>> judge;
     private final Map<Turn, Round> rounds = new HashMap<>();
+    private int allStates;
 
     /** @param judge gives a judgement of each claim that must hold at rest, in order */
     Repairs(Moves moves, Function<Store, List<Judgement>> judge) {
@@ -44,108 +48,100 @@ final class Repairs {
         this.judge = judge;
     }
 
-    /**
-     * Looks for a way to mend all claims. Failing that, it is enough to mend this one for good
-     * while another stays broken, so that the other is blamed.
-     *
-     * @param claim the place of a broken claim among the judgements
-     */
-    Finding search(World world, int claim) {
-        Finding ofAll = new Inquiry(claim, true).run(world);
-        if (ofAll == Finding.FOUND || judge.apply(world.store()).size() == 1) return ofAll;
-        Finding ofOne = new Inquiry(claim, false).run(world);
-        return ofOne == Finding.NONE ? ofAll : ofOne;
+    /** How many states all searches have visited. */
+    int states() {
+        return allStates;
     }
 
-    /** One search, with those that it needs on the way. They share its limit. */
-    private final class Inquiry {
-        private final int claim;
-        private final boolean mendsAll;
-        /** The claims that are to be mended, and all keys that they have read so far. */
-        private final Set<Integer> claims = new HashSet<>();
-        private final Set<Key> data = new HashSet<>();
-        private int states;
+    /**
+     * Looks for a way to mend all claims. Failing that, it is enough to mend one while
+     * another stays broken, so that the other is blamed.
+     */
+    Finding search(World world) {
+        Finding finding = new Inquiry(ALL).run(world);
+        List<Judgement> all = judge.apply(world.store());
+        for (int claim = 0; claim < all.size() && finding != Finding.FOUND; claim++) {
+            if (all.size() == 1 || all.get(claim).holds()) continue;
+            Finding ofOne = new Inquiry(claim).run(world);
+            if (ofOne != Finding.NONE) finding = ofOne;
+        }
+        return finding;
+    }
 
-        Inquiry(int claim, boolean mendsAll) {
-            this.claim = claim;
-            this.mendsAll = mendsAll;
-            claims.add(claim);
+    private boolean breaks(World world, int claim) {
+        return !judge.apply(world.store()).get(claim).holds();
+    }
+
+    /** One search for a repair, with those for a relapse that it needs on the way. */
+    private final class Inquiry {
+        /** The place of the claim that is to be mended, or {@link #ALL}. */
+        private final int target;
+        /** The claims that are to be mended, and all keys that they have read so far. */
+        private final Set<Integer> claims = new TreeSet<>();
+        private final Set<Key> data = new HashSet<>();
+
+        Inquiry(int target) {
+            this.target = target;
+            if (target != ALL) claims.add(target);
         }
 
         Finding run(World world) {
-            Predicate<World> isMended = mendsAll ? this::isSound : this::leavesOnlyOthers;
             while (true) {
                 int known = data.size();
-                if (!reaches(world, world.running(), _ -> true, isMended)) {
-                    return states > MOST_STATES ? Finding.NONE_NEARBY : Finding.NONE;
-                }
+                Finding finding = find(world, this::isMended, MOST_STATES);
                 // A claim like a && b reads b only once a holds, perhaps after b has expired.
-                if (data.size() == known) return Finding.FOUND;
+                if (finding != Finding.FOUND || data.size() == known) return finding;
             }
         }
 
-        private boolean leavesOnlyOthers(World world) {
-            return !isSound(world) && !reaches(world, world.running(), _ -> true, this::isBroken)
-                    && states <= MOST_STATES;
+        /** A repair that the workers can undo, as a rival does by a takeover, is none. */
+        private boolean isMended(World world) {
+            boolean isSound = judge.apply(world.store()).stream().allMatch(Judgement::holds);
+            if (isSound != (target == ALL)) return false;
+            List<Integer> mended = List.copyOf(claims);
+            return find(world, later -> mended.stream().anyMatch(claim -> breaks(later, claim)),
+                    MOST_FOR_RELAPSE) != Finding.FOUND;
         }
 
-        private List<Judgement> judged(World world) {
+        private void noteReads(World world) {
             List<Judgement> all = judge.apply(world.store());
             for (int place = 0; place < all.size(); place++) {
-                if (mendsAll && !all.get(place).holds()) claims.add(place);
+                if (target == ALL && !all.get(place).holds()) claims.add(place);
                 if (claims.contains(place)) data.addAll(all.get(place).read());
             }
-            return all;
         }
 
-        private boolean isBroken(World world) {
-            return !judged(world).get(claim).holds();
-        }
-
-        private boolean isSound(World world) {
-            return judged(world).stream().allMatch(Judgement::holds);
-        }
-
-        private boolean reaches(World first, List<Integer> workers, Predicate<Key> mayExpire,
-                                Predicate<World> isWanted) {
-            if (isWanted.test(first)) return true;
+        private Finding find(World first, Predicate<World> isWanted, int mostStates) {
+            noteReads(first);
+            if (isWanted.test(first)) return Finding.FOUND;
             var seen = new HashSet<>(List.of(shape(first)));
             var waiting = new ArrayDeque<>(List.of(first));
-            while (!waiting.isEmpty() && states <= MOST_STATES) {
+            while (!waiting.isEmpty()) {
+                if (seen.size() > mostStates) return Finding.NONE_NEARBY;
                 Steps.poll();
-                for (World later : after(waiting.remove(), workers, mayExpire)) {
+                for (World later : after(waiting.remove())) {
                     if (!seen.add(shape(later))) continue;
-                    states++;
-                    if (isWanted.test(later)) return true;
+                    allStates++;
+                    noteReads(later);
+                    if (isWanted.test(later)) return Finding.FOUND;
                     waiting.add(later);
                 }
             }
-            return false;
+            return Finding.NONE;
         }
 
-        private List<World> after(World world, List<Integer> workers, Predicate<Key> mayExpire) {
-            boolean isBroken = isBroken(world);
+        private List<World> after(World world) {
             var later = new ArrayList<World>();
             var locks = new TreeSet<Key>();
-            for (int worker : workers) {
+            for (int worker : world.running()) {
                 Round round = round(world, worker);
                 locks.addAll(round.read());
-                for (World end : round.ends()) {
-                    if (!isBroken || isBroken(end) || !isUndone(end, worker)) later.add(end);
-                }
+                later.addAll(round.ends());
             }
             locks.retainAll(moves.design.expiring(world.store()));
             locks.removeAll(data);
-            locks.stream().filter(mayExpire)
-                    .forEach(key -> later.add(world.with(world.store().expired(List.of(key)))));
+            locks.forEach(key -> later.add(world.with(world.store().expired(List.of(key)))));
             return later;
-        }
-
-        /** Whether rivals break the claim again when they win the locks that this worker holds. */
-        private boolean isUndone(World mended, int worker) {
-            List<Integer> rivals = mended.running().stream().filter(one -> one != worker).toList();
-            return reaches(mended, rivals, round(mended, worker).read()::contains, this::isBroken)
-                    || states > MOST_STATES;
         }
     }
 

@@ -91,7 +91,7 @@ final class Search {
                 Steps.poll();
                 Entry entry = queue.remove();
                 if (entry != entry.visit().best) continue;
-                if (visited.size() == design.mostStates()) {
+                if (visited.size() + claims.states() >= design.mostStates()) {
                     return Verdict.unknown(moves, visited.size(), searched,
                             "it reached its budget");
                 }

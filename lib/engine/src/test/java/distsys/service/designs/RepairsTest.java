@@ -6,6 +6,7 @@ import distsys.service.Cache;
 import distsys.service.Database;
 import distsys.service.Design;
 import distsys.service.Rows;
+import distsys.service.Verdict;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -270,6 +271,53 @@ class RepairsTest {
         }).atRest("valid", isValid).atRest("unlocked", () -> redis.get("lock") == null)
                 .check().text();
         assertTrue(report.startsWith("“unlocked” does not hold"), report);
+    }
+
+    @Test void aRivalWithItsOwnLockUndoesARepairToo() {
+        Rows<String> revoked = db.table("revoked");
+        String report = new Design().faults(0).given(() -> {
+            List.of("token", "a", "b").forEach(name -> redis.setEx(name, Design.uuid()));
+            revoked.put("token", redis.get("token"));
+        }).worker("rotate", () -> {
+            if (redis.setNxEx("a", 1)) redis.setEx("token", Design.uuid());
+        }).worker("restore", () -> {
+            if (redis.setNxEx("b", 1)) redis.setEx("token", revoked.get("token"));
+        }).atRest("valid", () -> !revoked.get("token").equals(redis.get("token"))).check().text();
+        assertTrue(report.startsWith("“valid” does not hold"), report);
+    }
+
+    @Test void theOrderOfTwoClaimsMakesNoDifference() {
+        Rows<String> revoked = db.table("revoked");
+        List<String> tokens = List.of("access", "refresh");
+        Runnable issue = () -> tokens.forEach(name -> redis.setEx(name, Design.uuid()));
+        for (List<String> order : List.of(tokens, tokens.reversed())) {
+            Design design = new Design().faults(0).given(issue).given(() -> {
+                tokens.forEach(name -> revoked.put(name, redis.get(name)));
+                redis.setEx("lock", 1);
+            }).worker("A", () -> {
+                if (redis.get("refresh") == null) issue.run();
+            }).worker("B", () -> {
+                if (redis.setNxEx("lock", 1)) redis.setEx("refresh", Design.uuid());
+            });
+            for (String name : order) {
+                design = design.atRest(name, () -> !revoked.get(name).equals(redis.get(name)));
+            }
+            design.check().orThrow();
+        }
+    }
+
+    @Test void keysThatAMonitorReadsDoNotHideARepair() {
+        Rows<String> revoked = db.table("revoked");
+        BooleanSupplier isValid = () -> !revoked.get("token").equals(redis.get("token"));
+        Verdict verdict = new Design().faults(0).budget(2_000).given(() -> {
+            List.of("token", "lock").forEach(name -> redis.setEx(name, Design.uuid()));
+            IntStream.range(0, 13).forEach(i -> redis.setEx("s" + i, i));
+            revoked.put("token", redis.get("token"));
+        }).worker("rotate", () -> {
+            if (redis.setNxEx("lock", 1)) redis.setEx("token", Design.uuid());
+        }).worker("monitor", () -> IntStream.range(0, 13).forEach(i -> redis.get("s" + i)))
+                .atRest("valid", isValid).check();
+        assertTrue(!verdict.fails() && verdict.text().contains("budget"), verdict::text);
     }
 
     @Test void keysThatNoWorkerReadsCostNothing() {
