@@ -54,8 +54,8 @@ final class Repairs {
     }
 
     /**
-     * Looks for a way to mend all claims. Failing that, it is enough to mend one while
-     * another stays broken, so that the other is blamed.
+     * Looks for a way to mend all claims. Failing that, it is enough to mend one while another
+     * stays broken, so that the other is blamed.
      */
     Finding search(World world) {
         Finding finding = new Inquiry(ALL).run(world);

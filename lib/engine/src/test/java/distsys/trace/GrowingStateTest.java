@@ -100,7 +100,8 @@ class GrowingStateTest {
                 Map<String, String> changes = reader.changes();
                 changes.forEach((field, text) -> {
                     assertFalse(text.equals(texts.put(field, text)), field + " did not change");
-                    values.put(field, Value.of(FieldReader.rope(changes, field), values.get(field)));
+                    values.put(field,
+                            Value.of(FieldReader.rope(changes, field), values.get(field)));
                     if (node.random.nextInt(4) > 0) assertAlike(Value.of(text), values.get(field));
                 });
                 assertEquals(Canon.fields(node), texts, "seed " + seed + ", step " + step);
